@@ -28,6 +28,6 @@ configure crm_attribute -N node1 -z -n cpu -v 5
 configure crm_attribute -N node2 -z -n cpu -v 8
 configure crm_attribute -N node3 -z -n cpu -v 4
 configure systole property set placement-strategy=utilization
-idle: root@node1$ systole resource move r1 node2
+idle: root@node1$ systole constraint location r1 prefers node2
 idle: root@node2$ systole online node1 --yes
 idle: root@node1$ systole resource move r2 node2

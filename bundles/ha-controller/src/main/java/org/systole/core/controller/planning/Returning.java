@@ -1,5 +1,6 @@
 package org.systole.core.controller.planning;
 
+import org.systole.core.state.report.MoveConstraint;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -26,9 +27,33 @@ public record Returning(Element configuration, SortedMap<ResourceId, NodeId> pla
         places = Collections.unmodifiableSortedMap(new TreeMap<>(places));
     }
 
-    /** What of it holds in the state; an operator who changes something meanwhile may want it elsewhere. */
+    /**
+     * What of it holds in the state. An operator who changes something meanwhile may want it elsewhere. The end of a
+     * move only releases that move's target: the services that it has displaced may still be on their way.
+     */
     SortedMap<ResourceId, NodeId> by(ClusterState state) {
-        return state.configuration() == configuration ? places : new TreeMap<>();
+        if (places.isEmpty() || state.configuration() == configuration) {
+            return places;
+        }
+        Element current = state.configuration().childOrEmpty("constraints");
+        SortedMap<String, String> ended = new TreeMap<>();
+        for (Element constraint : configuration.childOrEmpty("constraints").children()) {
+            MoveConstraint.parse(constraint)
+                    .filter(_ -> !current.children().contains(constraint))
+                    .ifPresent(move -> ended.put(constraint.id(), move.target()));
+        }
+        SortedMap<ResourceId, NodeId> kept = new TreeMap<>();
+        if (!ended.isEmpty() && without(configuration, ended).equals(without(state.configuration(), ended))) {
+            kept.putAll(places);
+            kept.values().removeIf(node -> ended.containsValue(node.value()));
+        }
+        return kept;
+    }
+
+    private static Element without(Element configuration, SortedMap<String, String> constraints) {
+        return configuration.replacing(configuration
+                .childOrEmpty("constraints")
+                .mapChildren(constraint -> constraints.containsKey(constraint.id()) ? null : constraint));
     }
 
     /**
