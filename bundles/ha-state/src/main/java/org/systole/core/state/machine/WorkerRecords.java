@@ -90,29 +90,34 @@ public final class WorkerRecords {
         return next.withRoll(next.roll().withUnreported(next.roll().workers()));
     }
 
-    /** A worker that has not joined may run what its scopes allowed, and no probe would look for that any more. */
+    /**
+     * A worker that has not reported may run what its scopes allowed. No probe would look for that any more once it
+     * has left a scope, or the resource is deleted and perhaps created again with another scope or name.
+     */
     static ClusterState afterScopesChanged(ClusterState before, ClusterState next) {
         if (next.level() < LogLevel.UNSEEN_SCOPE_CHANGES) {
             return next;
         }
         NavigableSet<NodeId> unreported = new TreeSet<>(next.roll().unreported());
-        List<NodeId> unseen = next.roll().workers().stream()
-                .filter(worker -> next.node(worker).life() == Life.UNSEEN)
-                .toList();
-        if (!unseen.isEmpty()) {
-            before.view().resources().stream()
-                    .flatMap(Resource::primitives)
-                    .map(Primitive::id)
-                    .forEach(id -> before.facts()
-                            .scope(id)
-                            .ifPresent(scope -> unseen.stream()
-                                    .filter(scope::contains)
-                                    .filter(next.scopeOf(id).negate())
-                                    .forEach(unreported::add)));
-        }
+        next.roll().workers().stream()
+                .map(next::node)
+                .filter(worker -> worker.life() != Life.DOWN && worker.agents().isEmpty())
+                .map(NodeRecord::node)
+                .filter(worker -> !unreported.contains(worker) && leavesAScope(worker, before, next))
+                .forEach(unreported::add);
         return unreported.equals(next.roll().unreported())
                 ? next
                 : next.withRoll(next.roll().withUnreported(unreported));
+    }
+
+    private static boolean leavesAScope(NodeId worker, ClusterState before, ClusterState next) {
+        return before.view().resources().stream()
+                .flatMap(Resource::primitives)
+                .filter(primitive -> !primitive.fencing() && !primitive.connection())
+                .map(Primitive::id)
+                .filter(id -> before.scopeOf(id).test(worker))
+                .anyMatch(id -> next.facts().primitive(id).isEmpty()
+                        || !next.scopeOf(id).test(worker));
     }
 
     private static NodeRecord unprobed(ClusterState state, NodeRecord worker) {
