@@ -25,7 +25,11 @@ import org.systole.web.http.Request;
  * is answered with the command's result.
  */
 record CommandRoutes(
-        Console console, Actions actions, Account account, BiFunction<List<String>, String, Console.Call> calls) {
+        Console console,
+        Actions actions,
+        Account account,
+        Actions.Owner owner,
+        BiFunction<List<String>, String, Console.Call> calls) {
     /** A configuration of some thousand resources. */
     static final int LONGEST_FORM = 8 * 1024 * 1024;
 
@@ -62,7 +66,7 @@ record CommandRoutes(
             }
             Actions.Label label =
                     new Actions.Label(form.get("id"), form.getOrDefault("title", ""), command.shown(), "");
-            started = actions.start(account.name(), label, () -> {
+            started = actions.start(owner, label, () -> {
                 try {
                     CommandResult result = command.run(runner);
                     if (result.exitCode() == 0 && form.containsKey("test")) {
@@ -85,7 +89,7 @@ record CommandRoutes(
     private void test(String id, String device) {
         CommandForm drill = CommandForm.of("fencing", "drill", device);
         actions.start(
-                account.name(),
+                owner,
                 new Actions.Label(id, "Test " + device, drill.shown(), device),
                 () -> drill.run(this::run));
     }

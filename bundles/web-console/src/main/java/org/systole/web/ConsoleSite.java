@@ -141,11 +141,11 @@ final class ConsoleSite implements WebServer.Site {
     private Response view(Request request, Account account, Map<String, String> form) throws IOException {
         String path = request.path();
         if (path.equals("/api/actions")) {
-            return Response.json(OK, Json.HTML_SAFE.write(actions.summaries(account.name())));
+            return Response.json(OK, Json.HTML_SAFE.write(actions.summaries(owner(account))));
         }
         if (path.equals("/api/action")) {
             return Response.json(
-                    OK, Json.HTML_SAFE.write(actions.details(account.name(), form.getOrDefault("id", ""))));
+                    OK, Json.HTML_SAFE.write(actions.details(owner(account), form.getOrDefault("id", ""))));
         }
         if (!account.readsAll()) {
             return says(FORBIDDEN, "The ACLs do not permit " + account.name() + " to read the whole cluster.");
@@ -167,6 +167,11 @@ final class ConsoleSite implements WebServer.Site {
                         .map(json -> Response.json(OK, json))
                         .orElseGet(() -> says(NOT_FOUND, "Not found: " + path));
         };
+    }
+
+    private Actions.Owner owner(Account account) {
+        return new Actions.Owner(
+                account.name(), logins.seal(account.name(), "actions").orElse(""));
     }
 
     private Response report(String name) throws IOException {
@@ -218,6 +223,7 @@ final class ConsoleSite implements WebServer.Site {
                 console,
                 actions,
                 account,
+                owner(account),
                 (words, input) -> logins.withRole(new Console.Call(words, account.name(), "web", from, input)));
         Optional<String> answer = commands.answer(request);
         return answer.isPresent()

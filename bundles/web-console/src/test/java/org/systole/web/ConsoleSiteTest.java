@@ -227,6 +227,23 @@ class ConsoleSiteTest {
     }
 
     @Test
+    void aUserDoesNotSeeTheActionsOfARemovedUserWithTheSameName() throws IOException {
+        accounts.with("ana", Role.ADMINISTRATOR, "first");
+        String first = logIn("user=ana&password=first");
+        String login = "\r\nCookie: " + first + "\r\nX-Systole-Token: " + token(first);
+        post("/api/command", login, "kind=NODE&object=node2&verb=standby&id=a1");
+        await().untilAsserted(() -> assertThat(get("/api/action?id=a1", first)).contains(Example.DOCUMENT));
+        assertThat(get("/api/action?id=a1", logIn("user=ana&password=first"))).contains(Example.DOCUMENT);
+
+        accounts.remove("ana");
+        accounts.with("ana", Role.VIEWER, "second");
+        String second = logIn("user=ana&password=second");
+
+        assertThat(get("/api/actions", second)).endsWith("[]");
+        assertThat(get("/api/action?id=a1", second)).endsWith("{}");
+    }
+
+    @Test
     void theNodeTestsAChangedDevice() throws IOException {
         String cookie = logIn();
         String login = "\r\nCookie: " + cookie + "\r\nX-Systole-Token: " + token(cookie);

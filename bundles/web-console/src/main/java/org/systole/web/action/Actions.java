@@ -27,8 +27,18 @@ public final class Actions {
     private final Clock clock;
     private final Runnable onChange;
 
-    /** By user, newest first. */
-    private final Map<String, List<Action>> actions = new HashMap<>();
+    /** By the user's name. */
+    private final Map<String, History> histories = new HashMap<>();
+
+    /**
+     * A user. Results may hold secrets, so a later user with the same name must not see them.
+     *
+     * @param seal differs for such a user, and after a change of the password
+     */
+    public record Owner(String name, String seal) {}
+
+    /** @param actions newest first */
+    private record History(Owner owner, List<Action> actions) {}
 
     /**
      * What the page calls an action.
@@ -65,12 +75,14 @@ public final class Actions {
      * @return whether it was started
      * @throws IllegalArgumentException if too many of the user's actions are running
      */
-    public boolean start(String user, Label label, Supplier<CommandResult> work) {
+    public boolean start(Owner user, Label label, Supplier<CommandResult> work) {
+        List<Action> own;
         synchronized (this) {
             if (find(user, label.id()).isPresent()) {
                 return false;
             }
-            List<Action> own = actions.computeIfAbsent(user, _ -> new ArrayList<>());
+            own = actionsOf(user);
+            histories.put(user.name(), new History(user, own));
             if (own.stream().filter(action -> action.result().isEmpty()).count() >= MAX_RUNNING) {
                 throw new IllegalArgumentException(
                         MAX_RUNNING + " of your actions are still running. Try again when one has ended.");
@@ -83,7 +95,7 @@ public final class Actions {
                     .forEach(own::remove);
         }
         onChange.run();
-        executor.execute(() -> end(user, label, resultOf(label, work)));
+        executor.execute(() -> end(own, label, resultOf(label, work)));
         return true;
     }
 
@@ -99,31 +111,34 @@ public final class Actions {
         }
     }
 
-    private void end(String user, Label label, CommandResult result) {
+    private void end(List<Action> own, Label label, CommandResult result) {
         synchronized (this) {
-            actions.get(user)
-                    .replaceAll(action -> action.label().equals(label)
-                            ? new Action(label, action.started(), Optional.of(result))
-                            : action);
+            own.replaceAll(action ->
+                    action.label().equals(label) ? new Action(label, action.started(), Optional.of(result)) : action);
         }
         onChange.run();
     }
 
-    private Optional<Action> find(String user, String id) {
-        return actions.getOrDefault(user, List.of()).stream()
+    private List<Action> actionsOf(Owner user) {
+        History history = histories.get(user.name());
+        return history != null && history.owner().equals(user) ? history.actions() : new ArrayList<>();
+    }
+
+    private Optional<Action> find(Owner user, String id) {
+        return actionsOf(user).stream()
                 .filter(action -> action.label().id().equals(id))
                 .findFirst();
     }
 
     /** The user's actions, newest first. One without a {@code code} is running. */
-    public synchronized List<Map<String, Object>> summaries(String user) {
-        return actions.getOrDefault(user, List.of()).stream()
+    public synchronized List<Map<String, Object>> summaries(Owner user) {
+        return actionsOf(user).stream()
                 .map(Action::summary)
                 .toList();
     }
 
     /** One action with its result, if it has one; an empty object if this node has no record of it. */
-    public synchronized Map<String, Object> details(String user, String id) {
+    public synchronized Map<String, Object> details(Owner user, String id) {
         return find(user, id)
                 .map(action -> {
                     Map<String, Object> json = action.summary();
