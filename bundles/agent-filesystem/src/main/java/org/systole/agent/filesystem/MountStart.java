@@ -59,6 +59,7 @@ final class MountStart {
             return call.steps().ok();
         }
         trouble = trouble.isPresent() ? trouble : taken(source, point, table);
+        trouble = trouble.isPresent() ? trouble : exposedPassword();
         trouble = trouble.isPresent() ? trouble : unknownType();
         trouble = trouble.isPresent() ? trouble : unusable(point);
         if (trouble.isPresent()) {
@@ -66,6 +67,12 @@ final class MountStart {
         }
         Checked<String> created = MountPoint.of(call, table);
         return created.isRefused() ? call.steps().refused(created) : checkAndMount(found.value(), created.value());
+    }
+
+    private Optional<Result> exposedPassword() {
+        return NetworkMountProgram.takesPassword(settings)
+                ? NetworkMountProgram.missing(call).map(reason -> call.steps().end(Status.NOT_INSTALLED, reason))
+                : Optional.empty();
     }
 
     private Optional<Result> unusable(String point) throws InterruptedException {
@@ -212,7 +219,7 @@ final class MountStart {
                         + new OtherUser(call).note(source));
     }
 
-    private Command command(Source source, String point) throws InterruptedException {
+    private Command command(Source source, String point) {
         Command command = Command.of("mount");
         if (!settings.fsType().isEmpty()) {
             command = command.and("-t", settings.fsType());

@@ -7,6 +7,8 @@ import org.systole.api.process.Command;
 
 /** The program to which {@code mount} delegates a network file system. It comes in a package of its own. */
 final class NetworkMountProgram {
+    private static final String PASSWORD = "pass(word)?=.+";
+
     private NetworkMountProgram() {}
 
     /** The reason why this node cannot mount the resource, if it lacks that program. */
@@ -20,32 +22,38 @@ final class NetworkMountProgram {
                 + ", which is missing on this node; install the client package of that file system");
     }
 
-    /**
-     * Moves a CIFS password from the options to the environment, because every user can read arguments. Without
-     * {@code mount.cifs}, only the option reaches the kernel.
-     */
-    static Command movePassword(Call call, Command mount, List<String> options) throws InterruptedException {
-        String type = call.settings().fsType();
-        List<String> passwords = options.stream()
-                .filter(option -> option.matches("pass(word)?=.+"))
-                .toList();
-        if (!type.matches("cifs|smb3")
-                || passwords.size() != 1
-                || call.run(Command.of("mount." + type, "-V"), call.deadline().left())
-                        .notInstalled()) {
-            return mount;
-        }
-        options.removeAll(passwords);
-        return mount.environment(Map.of("PASSWD", passwords.get(0).split("=", 2)[1]));
+    /** Whether the options have a CIFS password. Only the program can keep it out of the arguments. */
+    static boolean takesPassword(Settings settings) {
+        return type(settings).matches("cifs|smb3") && hasOption(settings, PASSWORD);
     }
 
-    /** The kernel can mount NFS by itself if it is given the address, and CIFS unless a file has the credentials. */
+    /** Moves a CIFS password from the options to the environment, because every user can read arguments. */
+    static Command movePassword(Call call, Command mount, List<String> options) {
+        if (!takesPassword(call.settings())) {
+            return mount;
+        }
+        List<String> passwords =
+                options.stream().filter(option -> option.matches(PASSWORD)).toList();
+        options.removeAll(passwords);
+        return mount.environment(Map.of("PASSWD", passwords.getLast().split("=", 2)[1]));
+    }
+
+    /** Without a type, {@code mount} recognizes NFS and CIFS by the device. */
+    private static String type(Settings settings) {
+        if (!settings.fsType().isEmpty()) {
+            return settings.fsType();
+        }
+        return settings.device().matches("[^/=]+:/.*")
+                ? "nfs"
+                : settings.device().startsWith("//") ? "cifs" : "";
+    }
+
+    /** The kernel can mount NFS by itself if it is given the address, and CIFS without credentials. */
     private static Optional<String> neededBy(Settings settings) {
-        boolean looksLikeNfs = settings.fsType().isEmpty() && settings.device().matches("[^/=]+:/.*");
-        String type = looksLikeNfs ? "nfs" : settings.fsType();
+        String type = type(settings);
         boolean needed = switch (type) {
             case "nfs", "nfs4" -> !hasOption(settings, "addr=.*");
-            case "cifs", "smb3" -> hasOption(settings, "cred(entials)?=.*");
+            case "cifs", "smb3" -> hasOption(settings, "cred(entials)?=.*") || takesPassword(settings);
             case "glusterfs" -> true;
             default -> false;
         };

@@ -94,23 +94,16 @@ class FilesystemAgentTest {
         "'[2001:db8::1]:/export', auto, '', mount.nfs",
         "server:volume, glusterfs, '', mount.glusterfs",
         "//server/share, cifs, credentials=/etc/share, mount.cifs",
+        "//192.0.2.1/share, cifs, password=hunter2, mount.cifs",
+        "//192.0.2.1/share, auto, pass=hunter2, mount.cifs",
         "server:/export, nfs4, addr=192.0.2.1,",
         "//192.0.2.1/share, cifs, guest,",
         "none, tmpfs, '',"
     })
     void onlyTheValidationOfThisHostNeedsTheMountHelper(String device, String fstype, String options, String helper)
             throws Exception {
-        Machine machine = new Machine(
-                ProcessTable.local(),
-                () -> MountTable.parse(ROOT),
-                (command, limit) -> fail("it ran " + command),
-                Ticker.system(),
-                Path.of("/sys"),
-                source -> Optional.empty(),
-                new MountRecords(records),
-                "mount"::equals);
         AgentCalls calls = new AgentCalls(
-                new FilesystemAgent(machine),
+                new FilesystemAgent(withoutMountHelpers()),
                 Map.of("device", device, "directory", "/mnt", "fstype", fstype, "options", options));
 
         assertThat(calls.validate().status()).isEqualTo(Status.OK);
@@ -119,16 +112,42 @@ class FilesystemAgentTest {
         assertThat(result.reason()).contains(helper == null ? "" : "needs " + helper + ",");
     }
 
+    private Machine withoutMountHelpers() {
+        return new Machine(
+                ProcessTable.local(),
+                () -> MountTable.parse(ROOT),
+                (command, limit) -> fail("it ran " + command),
+                Ticker.system(),
+                Path.of("/sys"),
+                source -> Optional.empty(),
+                new MountRecords(records),
+                "mount"::equals);
+    }
+
+    @Test
+    void aCifsPasswordIsNotPassedAsAnArgumentIfTheHelperIsMissing() throws Exception {
+        String directory = records.resolve("share").toString();
+        Map<String, String> parameters =
+                Map.of("device", "//192.0.2.1/share", "directory", directory, "options", "password=hunter2");
+
+        Result result = new AgentCalls(new FilesystemAgent(withoutMountHelpers()), parameters).start();
+
+        assertThat(result.status()).isEqualTo(Status.NOT_INSTALLED);
+        assertThat(result.reason()).contains("needs mount.cifs");
+    }
+
     @ParameterizedTest
-    @CsvSource({"true, 'username=app,ro', hunter2", "false, 'username=app,password=hunter2,ro', ''"})
-    void aCifsPasswordIsNoArgumentIfTheHelperIsInstalled(boolean installed, String remaining, String variable)
-            throws Exception {
-        int exit = installed ? 0 : Command.Completed.NOT_STARTED;
+    @CsvSource({
+        "cifs, 'username=app,password=hunter2,ro'",
+        "auto, 'username=app,pass=hunter2,ro'",
+        "smb3, 'password=old,username=app,password=hunter2,ro'"
+    })
+    void aCifsPasswordReachesTheHelperThroughTheEnvironment(String fstype, String configured) throws Exception {
         Machine machine = machine(
                 () -> MountTable.parse(ROOT),
-                command -> new Command.Completed(command.words(), exit, "", "No such file", false, Duration.ZERO));
+                command -> new Command.Completed(command.words(), 0, "", "", false, Duration.ZERO));
         Duration limit = Duration.ofMinutes(1);
-        Map<String, String> parameters = Map.of("fstype", "cifs", "options", "username=app,password=hunter2,ro");
+        Map<String, String> parameters = Map.of("device", "//192.0.2.1/share", "fstype", fstype, "options", configured);
         Settings settings = new Settings(
                 new Request(Operation.START, new ResourceId("fs"), new NodeId("n1"), parameters, limit, 0, false));
         Call call = new Call(machine, settings, Deadline.in(limit, Ticker.system()), new Steps(Ticker.system()));
@@ -136,8 +155,8 @@ class FilesystemAgentTest {
 
         Command mount = NetworkMountProgram.movePassword(call, Command.of("printenv", "PASSWD"), options);
 
-        assertThat(String.join(",", options)).isEqualTo(remaining);
-        assertThat(mount.run(limit).out().strip()).isEqualTo(variable);
+        assertThat(String.join(",", options)).isEqualTo("username=app,ro");
+        assertThat(mount.run(limit).out().strip()).isEqualTo("hunter2");
     }
 
     @Test
