@@ -5,9 +5,11 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -78,7 +80,7 @@ final class PluginChanges {
                 case "remove" -> remove(view, arguments);
                 default -> rollback(view, PluginCommand.find(view, arguments.getFirst()));
             };
-            checkDependents(view, set);
+            checkDependents(view, set, upload);
             PluginJars.Stored stored = new PluginJars.Stored(List.of(), List.of());
             if (dryRun) {
                 String affected = upload.dryRun(set);
@@ -171,24 +173,42 @@ final class PluginChanges {
     }
 
     /** Says what uses the plug-ins that the set removes, apart from its own members. */
-    private void checkDependents(PluginView view, PluginSet set) throws Refusal {
+    private void checkDependents(PluginView view, PluginSet set, PluginJars.Upload upload)
+            throws Refusal, IOException, InterruptedException {
+        List<PluginView.Plugin> removed = new ArrayList<>();
+        Set<String> dependents = new LinkedHashSet<>();
         for (String name : set.removed()) {
-            PluginView.Plugin plugin = PluginCommand.find(view, name);
-            List<String> dependents = new ArrayList<>(plugin.dependents().all());
-            set.names().forEach(member -> dependents.remove("plug-in " + member));
-            session.println(
-                    dependents.isEmpty()
-                            ? "Nothing depends on " + name + "."
-                            : "These depend on " + name + ":\n  " + String.join("\n  ", dependents));
-            if (plugin.copies().stream().anyMatch(copy -> copy.origin().equals(PluginFile.SHIPPED))) {
-                session.println("The version that is shipped with Systole takes its place.");
-            }
-            if (!dependents.isEmpty() && Confirmation.OTHER.isLacking(session)) {
-                throw new Refusal(
-                        ExitCode.UNSAFE,
-                        "Nothing was changed: " + name + " is used by " + String.join(", ", dependents)
-                                + ". Remove those first, or add --yes.");
-            }
+            removed.add(PluginCommand.find(view, name));
+            dependents.addAll(removed.getLast().dependents().all());
+        }
+        if (removed.isEmpty()) {
+            return;
+        }
+        set.names().forEach(member -> dependents.remove("plug-in " + member));
+        if (dependents.isEmpty() && set.jars().isEmpty()) {
+            // Manifests show neither who uses services or ServiceLoader providers, nor who reads settings.
+            Stream.of(upload.dryRun(set).split(", "))
+                    .filter(name -> !name.isEmpty())
+                    .forEach(name -> dependents.add("plug-in " + name));
+        }
+        String names = String.join(", ", set.removed());
+        session.println(
+                dependents.isEmpty()
+                        ? "Nothing depends on " + names + "."
+                        : "These depend on " + names + ":\n  " + String.join("\n  ", dependents));
+        removed.stream()
+                .filter(plugin ->
+                        plugin.copies().stream().anyMatch(copy -> copy.origin().equals(PluginFile.SHIPPED)))
+                .forEach(plugin -> session.println(
+                        "The version of " + plugin.name() + " that is shipped with Systole takes its place."));
+        boolean onlySettings = removed.stream()
+                .flatMap(plugin -> plugin.installed().stream())
+                .allMatch(jar -> jar.version().equals(PluginFile.SETTINGS_VERSION));
+        if (!dependents.isEmpty() && !onlySettings && Confirmation.OTHER.isLacking(session)) {
+            throw new Refusal(
+                    ExitCode.UNSAFE,
+                    "Nothing was changed: " + names + (removed.size() == 1 ? " is" : " are") + " used by "
+                            + String.join(", ", dependents) + ". Remove those first, or add --yes.");
         }
     }
 

@@ -14,6 +14,7 @@ import org.systole.core.command.session.FakePluginCluster;
 import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.console.PluginView;
 import org.systole.core.console.PreviewToken;
+import org.systole.core.plugin.PluginFile;
 import org.systole.core.request.Caller;
 
 /** Also covers {@link PluginListing}, {@link PluginInspection} and {@link PluginChanges}. */
@@ -162,6 +163,29 @@ class PluginCommandTest {
 
         assertThat(run("plugin remove demo --yes")).isEqualTo(ExitCode.OK);
         assertThat(cluster.requests.get(0).set().removed()).containsExactly("demo");
+    }
+
+    @Test
+    void removeAlsoNamesAPlugInThatUsesALibraryWithoutImportingIt() {
+        installWithoutImporters("lib", cluster.installed.version());
+
+        assertThat(run("plugin remove lib")).isEqualTo(ExitCode.UNSAFE);
+        assertThat(terminal.out()).isEqualTo("These depend on lib:\n  plug-in user\n");
+        assertThat(cluster.requests).isEmpty();
+    }
+
+    @Test
+    void removeNamesTheReaderOfSettingsAndNeedsNoConfirmation() {
+        installWithoutImporters("user.cfg", PluginFile.SETTINGS_VERSION);
+
+        assertThat(run("plugin remove user.cfg")).isEqualTo(ExitCode.OK);
+        assertThat(terminal.out()).startsWith("These depend on user.cfg:\n  plug-in user\n");
+    }
+
+    private void installWithoutImporters(String name, String version) {
+        Optional<PluginView.Jar> jar = Optional.of(new PluginView.Jar(version, "4".repeat(64)));
+        PluginView.Dependents none = new PluginView.Dependents(List.of(), List.of(), List.of());
+        cluster.others.add(new PluginView.Plugin(name, jar, Optional.empty(), true, List.of(), none));
     }
 
     @Test
