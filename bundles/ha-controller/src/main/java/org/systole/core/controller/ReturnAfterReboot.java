@@ -24,6 +24,7 @@ import org.systole.core.state.Entry;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.report.AllowedNodes;
 import org.systole.core.state.report.MoveConstraint;
+import org.systole.core.state.report.SharedFileRisks;
 import org.systole.core.state.report.TargetChecks;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
@@ -120,6 +121,12 @@ final class ReturnAfterReboot {
                 .filter(finding -> finding.failed() || checks.isBeingConfirmed(finding))
                 .map(TargetChecks.Finding::service)
                 .collect(Collectors.toCollection(TreeSet::new));
+        SharedFileRisks files = new SharedFileRisks(known.state);
+        services()
+                .filter(service -> returning.services().contains(service.id().value()))
+                .filter(service -> files.ifMovedByChoice(service.primitives().toList(), home)
+                        .isPresent())
+                .forEach(service -> unfit.add(service.id()));
         List<String> moves = new ArrayList<>();
         for (String service : returning.services()) {
             NodeId place = places.getOrDefault(service, home);

@@ -22,6 +22,7 @@ import org.systole.core.state.DeviceReport;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.report.AllowedNodes;
 import org.systole.core.state.report.LostCarriers;
+import org.systole.core.state.report.SharedFileRisks;
 import org.systole.core.state.report.TargetChecks;
 import org.systole.core.state.secret.MissingSecrets;
 

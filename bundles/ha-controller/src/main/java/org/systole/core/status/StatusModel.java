@@ -37,6 +37,7 @@ import org.systole.core.model.Votes;
 import org.systole.core.model.Wait;
 import org.systole.core.state.OutageHistory;
 import org.systole.core.state.ServiceOutages;
+import org.systole.core.state.report.SharedFileRisks;
 import org.systole.core.state.report.TargetChecks;
 import org.systole.core.state.report.TargetChecks.Finding;
 import org.systole.core.state.secret.MissingSecrets;

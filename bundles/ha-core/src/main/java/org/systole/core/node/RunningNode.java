@@ -78,7 +78,7 @@ import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterUsers;
 import org.systole.core.state.machine.BackupState;
-import org.systole.core.status.SharedFileProblems;
+import org.systole.core.state.report.SharedFileProblems;
 
 /** One node, put together: the controller with its loop, and every edge it needs. */
 public final class RunningNode implements ClusterAccess, AutoCloseable {

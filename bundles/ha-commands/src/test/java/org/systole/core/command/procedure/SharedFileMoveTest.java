@@ -34,7 +34,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.machine.Applier;
-import org.systole.core.status.SharedFileProblems;
+import org.systole.core.state.report.SharedFileProblems;
 import org.systole.core.status.StatusModel;
 
 /** During a rolling upgrade the cluster stores no file. Both resources run on node1, and web prefers node2. */

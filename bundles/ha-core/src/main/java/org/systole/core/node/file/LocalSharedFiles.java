@@ -33,7 +33,7 @@ import org.systole.core.registry.Offers;
 import org.systole.core.request.Verb;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.StoredFiles;
-import org.systole.core.status.SharedFileProblems;
+import org.systole.core.state.report.SharedFileProblems;
 import org.systole.support.DaemonThreads;
 
 /**

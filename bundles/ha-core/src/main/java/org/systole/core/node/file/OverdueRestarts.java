@@ -14,7 +14,7 @@ import org.systole.core.controller.event.UnmanagedResources;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.FileUpdate;
 import org.systole.core.state.StoredFile;
-import org.systole.core.status.SharedFileProblems;
+import org.systole.core.state.report.SharedFileProblems;
 
 /**
  * Completes the change of a shared file whose command has stored it for new resources, and was lost before it had

@@ -21,7 +21,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.FileUpdate;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.StoredFile;
-import org.systole.core.status.SharedFileProblems;
+import org.systole.core.state.report.SharedFileProblems;
 
 /**
  * Stores the version of a shared file that all its running resources have read, and lists new resources among its

@@ -39,7 +39,7 @@ import org.systole.core.state.LogLevel;
 import org.systole.core.state.StateBuilder;
 import org.systole.core.state.StoredFiles;
 import org.systole.core.state.machine.BackupState;
-import org.systole.core.status.SharedFileProblems;
+import org.systole.core.state.report.SharedFileProblems;
 import org.systole.policy.state.RestartPhase;
 
 /** What a resource reads at its start, whatever the node's file was. */

@@ -34,8 +34,8 @@ import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.node.snapshot.SnapshotCache;
 import org.systole.core.state.Entry;
 import org.systole.core.state.report.LostCarriers;
+import org.systole.core.state.report.SharedFileProblems;
 import org.systole.core.state.report.TargetChecks;
-import org.systole.core.status.SharedFileProblems;
 import org.systole.core.status.StatusModel;
 
 @Timeout(120)

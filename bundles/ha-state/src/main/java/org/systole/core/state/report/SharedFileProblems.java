@@ -1,4 +1,4 @@
-package org.systole.core.status;
+package org.systole.core.state.report;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,4 +1,4 @@
-package org.systole.core.status;
+package org.systole.core.state.report;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +14,7 @@ import org.systole.core.model.SharedFileReport;
 import org.systole.core.state.ClusterState;
 
 /** Whether a failover would start a resource without its shared file, or with another version. Immutable. */
-final class SharedFileRisks {
+public final class SharedFileRisks {
     /** The nodes' reports of each file that has a problem. */
     private final SortedMap<String, SortedMap<String, SharedFileReport>> files;
     /** The top-level resource of each running resource that reads one of these files. */
@@ -22,7 +22,7 @@ final class SharedFileRisks {
 
     private record Start(String resource, String node, SharedFileReport report) {}
 
-    SharedFileRisks(ClusterState state) {
+    public SharedFileRisks(ClusterState state) {
         files = SharedFileProblems.reports(state);
         files.replaceAll(
                 (file, nodes) -> SharedFileProblems.atStart(nodes, SharedFileProblems.storedVersion(state, file)));
@@ -37,14 +37,14 @@ final class SharedFileRisks {
     }
 
     /** @param destinations the affected top-level resources with their nodes afterwards */
-    Optional<String> ifLost(String lost, Map<String, List<String>> destinations) {
+    public Optional<String> ifLost(String lost, Map<String, List<String>> destinations) {
         return files.keySet().stream()
                 .flatMap(file -> risk(file, lost, destinations).stream())
                 .findFirst();
     }
 
     /** The same if only these resources moved to the node. */
-    Optional<String> ifMoved(List<Primitive> primitives, NodeId target) {
+    public Optional<String> ifMoved(List<Primitive> primitives, NodeId target) {
         Map<String, List<String>> destinations = new TreeMap<>();
         primitives.forEach(primitive -> destinations.put(
                 services.getOrDefault(primitive.id().value(), primitive.id().value()), List.of(target.value())));
@@ -52,7 +52,7 @@ final class SharedFileRisks {
     }
 
     /** The same for a move that is not needed. It must not change the version of a file's only reader either. */
-    Optional<String> ifMovedByChoice(List<Primitive> primitives, NodeId target) {
+    public Optional<String> ifMovedByChoice(List<Primitive> primitives, NodeId target) {
         return ifMoved(primitives, target)
                 .or(() -> files.keySet().stream()
                         .flatMap(file -> primitives.stream()
