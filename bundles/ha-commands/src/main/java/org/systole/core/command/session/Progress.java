@@ -1,6 +1,7 @@
 package org.systole.core.command.session;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -37,7 +38,12 @@ public final class Progress {
             return;
         }
         String elapsed = " (after " + Duration.ofNanos(now - begun).toSeconds() + " s)";
-        session.terminal().remark(line + (repeated ? elapsed : "") + "\n");
+        try {
+            session.terminal().remark(line + (repeated ? elapsed : "") + "\n");
+        } catch (UncheckedIOException callerGone) {
+            // The command may have something left to undo or to record; see Session.endWithCaller.
+            wanted = Optional.of(false);
+        }
         shown = line;
         shownAt = now;
     }

@@ -1,6 +1,7 @@
 package org.systole.core.command.session;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,6 +15,7 @@ public final class FakeTerminal implements Terminal {
     private final Map<String, String> files = new TreeMap<>();
     private long again = -1;
     private boolean connected = true;
+    private boolean broken;
     private String way = "test";
     private Caller caller = Caller.administrator("ana");
 
@@ -60,6 +62,11 @@ public final class FakeTerminal implements Terminal {
         connected = false;
     }
 
+    /** From now on a write to the standard error fails, as on the socket of a client that has gone. */
+    public void breakErrorOutput() {
+        broken = true;
+    }
+
     @Override
     public boolean isConnected() {
         return connected;
@@ -86,6 +93,9 @@ public final class FakeTerminal implements Terminal {
 
     @Override
     public void err(String text) {
+        if (broken) {
+            throw new UncheckedIOException(new IOException("Broken pipe"));
+        }
         err.append(text);
     }
 

@@ -1,6 +1,7 @@
 package org.systole.core.command.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import java.time.Clock;
 import java.time.Duration;
@@ -69,6 +70,14 @@ class ProgressTest {
         assertThat(terminal.err().lines())
                 .containsExactly("Waiting for: slow", "Waiting for: slow (after 16 s)", "Waiting for: last");
         assertThat(terminal.out()).isEmpty();
+    }
+
+    @Test
+    void aLineThatCannotBePrintedDoesNotEndTheCommand() {
+        terminal.file(Terminal.SCREEN, "1");
+        terminal.breakErrorOutput();
+
+        assertThatNoException().isThrownBy(() -> run(Map.of()));
     }
 
     @Test
