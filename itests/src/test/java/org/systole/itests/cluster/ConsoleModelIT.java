@@ -184,8 +184,8 @@ class ConsoleModelIT {
         bob.sees("app has been down");
         ana.browser().ask("history.back(); return 0");
         ana.sees("Nodes online");
+        ana.click("Clean up").sees("resource cleanup app").click("Cancel");
         run("systole resource update app state= --force");
-        ana.click("Clean up").sees("resource cleanup app").execute();
         bob.noLongerSees("app has been down");
         run("systole resource cleanup app --wait");
     }

@@ -94,6 +94,14 @@ public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all, 
                 all.getOrDefault(key.owner(), new TreeMap<>()).get(key.name()));
     }
 
+    /** The owner's own values by name, without the copies. */
+    public SortedMap<String, String> valuesOf(String id) {
+        ResourceId owner = new ResourceId(id);
+        SortedMap<String, String> values = new TreeMap<>(all.getOrDefault(owner, new TreeMap<>()));
+        values.keySet().removeIf(name -> isCopy(new Key(owner, name)));
+        return values;
+    }
+
     public boolean has(Key key) {
         return value(key.owner(), key.name()).isPresent();
     }

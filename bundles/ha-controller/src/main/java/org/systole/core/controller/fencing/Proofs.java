@@ -1,5 +1,6 @@
 package org.systole.core.controller.fencing;
 
+import org.systole.core.state.KeptSecrets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -67,6 +68,10 @@ public final class Proofs {
     /** The devices whose last start or monitor on this node has failed. */
     private final Set<String> failedOperations = new TreeSet<>();
 
+    private final Map<String, Long> redefinedAt = new TreeMap<>();
+    private long requestedAt = Long.MIN_VALUE;
+    private long seenRequest;
+    private KeptSecrets secrets = KeptSecrets.NONE;
     private DeviceReports seenReports;
     private boolean reportUnderWay;
     private long quietUntil;
@@ -118,13 +123,35 @@ public final class Proofs {
         report();
     }
 
+    @SuppressWarnings("ReferenceEquality") // an unchanged part of the state is the same object
     private void followConfiguration() {
-        FencingDevices configured = known.fencingDevices();
-        if (configured != devices) {
-            devices = configured;
-            digests.clear();
-            configured.all().forEach(device -> digests.putIfAbsent(device.id(), device.digest()));
+        long asked = known.state.fencing().reports().asked();
+        if (devices != null && asked != seenRequest) {
+            requestedAt = known.nowMillis;
         }
+        seenRequest = asked;
+        FencingDevices configured = known.fencingDevices();
+        KeptSecrets current = known.state.secrets();
+        if (configured == devices && current == secrets) {
+            return;
+        }
+        Map<String, String> before = new TreeMap<>(digests);
+        devices = configured;
+        digests.clear();
+        configured.all().forEach(device -> digests.putIfAbsent(device.id(), device.digest()));
+        before.forEach((id, digest) -> {
+            if (!digest.equals(digests.get(id)) || !secrets.valuesOf(id).equals(current.valuesOf(id))) {
+                redefinedAt.put(id, known.nowMillis);
+                found.remove(id);
+            }
+        });
+        secrets = current;
+    }
+
+    /** A call that began before the device's parameters changed, or before a check was requested, proves nothing. */
+    private boolean isOutdated(String device, long began) {
+        followConfiguration();
+        return began < Math.max(requestedAt, redefinedAt.getOrDefault(device, Long.MIN_VALUE));
     }
 
     /** Only a change counts. Otherwise two nodes that disagree would make each other check forever. */
@@ -262,9 +289,12 @@ public final class Proofs {
         evaluated = List.of();
         boolean isRoutine = routineUnderWay.remove(e.device());
         ClusterState atStart = Objects.requireNonNullElse(startedIn.remove(e.device()), known.state);
+        long started = startedAt.getOrDefault(e.device(), Long.MIN_VALUE);
+        if (isOutdated(e.device(), started)) {
+            return;
+        }
         String digest = digests.get(e.device());
         if (digest != null && e.looked()) {
-            long started = startedAt.getOrDefault(e.device(), Long.MIN_VALUE);
             changedAt.computeIfPresent(e.device(), (device, changed) -> changed < started ? null : changed);
             // A node that has joined during the check may really have been off.
             SortedSet<NodeId> off = new TreeSet<>(e.off());
@@ -297,7 +327,8 @@ public final class Proofs {
             }
         } else {
             failedOperations.add(device);
-            if (callFailed(device, "its " + operation + " failed: " + result.reason())) {
+            if (isOutdated(device, known.nowMillis - result.tookMillis())
+                    || callFailed(device, "its " + operation + " failed: " + result.reason())) {
                 deviceChanged(device);
             }
         }

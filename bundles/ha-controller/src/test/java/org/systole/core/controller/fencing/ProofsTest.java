@@ -1,5 +1,6 @@
 package org.systole.core.controller.fencing;
 
+import org.systole.core.state.ClusterState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -142,6 +143,49 @@ class ProofsTest {
         found(true);
         at(24_000);
         assertThat(reports()).singleElement().matches(DeviceReport::ok);
+    }
+
+    private void change(String what) {
+        if (what.equals("request")) {
+            cluster.apply(new Entry.ProveDevices(cluster.known.at()));
+        } else {
+            ClusterState state = cluster.known.state;
+            cluster.known.state =
+                    state.withSecrets(state.secrets().with(new ResourceId("power"), "password", Optional.of("new")));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"request", "secret"})
+    void aCheckThatBeganBeforeARequestOrANewSecretIsRepeated(String what) {
+        at(0);
+        assertThat(at(9_000)).hasSize(1);
+        at(10_000);
+        change(what);
+        at(11_000);
+
+        found(false);
+
+        assertThat(at(12_000)).hasSize(1);
+        assertThat(reports()).isEmpty();
+        found(true);
+        at(13_000);
+        assertThat(reports()).singleElement().matches(DeviceReport::ok);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"request", "secret"})
+    void aStartThatBeganBeforeARequestOrANewSecretFailsNoCheck(String what) {
+        checked();
+        at(20_000);
+        change(what);
+        at(21_000);
+
+        proofs.operationEnded(
+                new ResourceId("power"), "start", new Event.Execution(false, Ended.DONE, 1, "wrong password", 5000));
+
+        assertThat(at(22_000)).hasSize(1);
+        assertThat(reports()).allMatch(DeviceReport::ok);
     }
 
     @ParameterizedTest

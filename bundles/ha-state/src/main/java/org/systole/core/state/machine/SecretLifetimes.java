@@ -201,16 +201,9 @@ public final class SecretLifetimes {
         }
         DeviceReports reports = after.fencing().reports();
         List<DeviceReport> valid = reports.all().stream()
-                .filter(report -> valuesOf(before, report.device()).equals(valuesOf(after, report.device())))
+                .filter(report -> before.secrets().valuesOf(report.device()).equals(after.secrets().valuesOf(report.device())))
                 .toList();
         return after.withFencing(after.fencing().with(new DeviceReports(valid, reports.asked())));
-    }
-
-    private static SortedMap<String, String> valuesOf(ClusterState state, String device) {
-        ResourceId owner = new ResourceId(device);
-        SortedMap<String, String> values = new TreeMap<>(state.secrets().all().getOrDefault(owner, new TreeMap<>()));
-        values.keySet().removeIf(name -> state.secrets().isCopy(new KeptSecrets.Key(owner, name)));
-        return values;
     }
 
     /** The reference may have been moved to a template or a shared set. */
