@@ -37,6 +37,9 @@
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>org.systole</groupId><artifactId>testbed</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>simulator</artifactId><version>${project.version}</version><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>org.systole</groupId><artifactId>stonith-apc</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>stonith-baytech</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>stonith-external</artifactId><scope>test</scope></dependency>

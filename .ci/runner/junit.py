@@ -23,7 +23,7 @@ _EXCLUDED_TAGS = {
     Form.SINGLE: "none",
 }
 
-_SEED_PROPERTIES = ("simulation.random", "policy.random", "operator.seed", "faults.seed", "log.kills.seed")
+_SEED_PROPERTIES = ("simulation.random", "policy.random", "faults.seed", "log.kills.seed")
 
 # Three endurance tests only repeat one round. ./test NAME runs them at their default length.
 _ENDURANCE_LENGTHS = {"log.kills": "20", "faults.rounds": "2", "quiet.minutes": "2"}

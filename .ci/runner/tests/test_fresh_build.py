@@ -65,5 +65,5 @@ class FreshBuildTest(unittest.TestCase):
         for script in [ROOT / "run", *(ROOT / "benchmarks").iterdir()]:
             text = script.read_text(encoding="utf-8") if script.is_file() else ""
             if text.startswith(("#!/bin/bash", "# Sourced")) and re.search(r"target/\S*(systole-|\.jar|classes)", text):
-                # benchmarks/chaos-reverted builds patched clones of its own.
+                # benchmarks/search-reverted builds patched clones of its own.
                 self.assertRegex(text, r"ensure_built|mvn .* -f ", script.name)

@@ -81,7 +81,7 @@ class JUnitTest(unittest.TestCase):
         return junit.system_properties(selection.select(list(arguments), CLASSES), batch, False)
 
     def test_only_the_full_run_uses_random_seeds(self):
-        self.assertEqual(self.properties("--full", "--seed=7")["operator.seed"], "7")
+        self.assertEqual(self.properties("--full", "--seed=7")["faults.seed"], "7")
         for form in ([], ["--fast"], ["StoryIT"]):
             self.assertNotRegex(" ".join(self.properties(*form)), "seed|random")
 

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -67,10 +68,11 @@ final class ChaosCluster implements AutoCloseable {
     }
 
     private static ChaosCluster launch(String name, ChaosSettings settings) throws IOException {
-        List<String> watchdog =
-                List.of("watchdog " + NodeMachine.WATCHDOG + " " + NodeMachine.WATCHDOG_TIMEOUT.toSeconds());
-        StoryCluster story = StoryCluster.create(
-                name + "-" + settings, settings.nodes(), settings.fencing() == Fencing.POWER ? List.of() : watchdog);
+        List<String> directives = new ArrayList<>(settings.directives());
+        if (settings.fencing() != Fencing.POWER) {
+            directives.add("watchdog " + NodeMachine.WATCHDOG + " " + NodeMachine.WATCHDOG_TIMEOUT.toSeconds());
+        }
+        StoryCluster story = StoryCluster.create(name + "-" + settings, settings.nodes(), directives);
         try {
             ChaosCluster cluster = new ChaosCluster(settings, story);
             cluster.boot();
@@ -138,6 +140,9 @@ final class ChaosCluster implements AutoCloseable {
         public void afterBoot(String node, long pid1) throws IOException {
             disks.afterBoot(node, pid1);
             settings.network().afterBoot(bed, node, pid1);
+            if (settings.systemd()) {
+                SystemdUnits.afterBoot(bed, node, pid1);
+            }
             if (workers().count() > 0) {
                 // A size filter must see single TCP segments, as a switch does.
                 Programs.require(List.of(

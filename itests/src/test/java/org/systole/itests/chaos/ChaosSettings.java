@@ -1,12 +1,36 @@
 package org.systole.itests.chaos;
 
+import java.util.List;
 import java.util.Locale;
 import org.systole.itests.fixture.NetworkLayout;
+import org.systole.simulator.cluster.Setup;
 
-/** The shape of one cluster. */
-record ChaosSettings(int nodes, Fencing fencing, NetworkLayout network) {
+/**
+ * The shape of one cluster.
+ *
+ * @param directives further lines for {@code ha.cf}
+ * @param systemd whether the machines have {@link SystemdUnits}
+ */
+record ChaosSettings(int nodes, Fencing fencing, NetworkLayout network, List<String> directives, boolean systemd) {
+    /** @throws IllegalArgumentException if real nodes cannot have this setup */
+    static ChaosSettings of(Setup setup) {
+        int nodes = setup.members().size();
+        if (!setup.isReal() || nodes < 2 || setup.workers().size() != workers(nodes)) {
+            throw new IllegalArgumentException(
+                    "real nodes need 'setup real FENCING', and 2 to 5 voters, or 3 voters and 4 workers");
+        }
+        String network = setup.text("network", "mcast");
+        return new ChaosSettings(
+                nodes,
+                Fencing.valueOf(setup.text("real", "").toUpperCase(Locale.ROOT)),
+                new NetworkLayout(
+                        network.startsWith("mcast"), network.contains("redundant") ? 2 : 1, network.contains("ipv6")),
+                setup.has("deadtime-ms") ? List.of("deadtime " + setup.number("deadtime-ms", 0) + "ms") : List.of(),
+                true);
+    }
+
     ChaosSettings(int nodes, Fencing fencing, Network transport) {
-        this(nodes, fencing, new NetworkLayout(transport == Network.MCAST, 1, false));
+        this(nodes, fencing, new NetworkLayout(transport == Network.MCAST, 1, false), List.of(), false);
     }
 
     /** The only kind of fencing that the cluster has. */

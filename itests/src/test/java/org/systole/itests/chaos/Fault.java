@@ -1,16 +1,19 @@
 package org.systole.itests.chaos;
 
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
- * One planned fault. Nodes are numbered from 1.
+ * One fault. Nodes are numbered from 1.
  *
  * @param peer a node other than {@code node}, for the kinds that involve two
- * @param length empty if it lasts until the services have recovered
+ * @param length empty if it lasts until it is repaired
  */
 record Fault(FaultKind kind, int node, int peer, Optional<Duration> length) {
+    static int number(String node) {
+        return Integer.parseInt(node.substring("node".length()));
+    }
+
     String nodeName() {
         return "node" + node;
     }
@@ -24,21 +27,8 @@ record Fault(FaultKind kind, int node, int peer, Optional<Duration> length) {
             case ONE_WAY_LINK -> from == node && to == peer;
             case BRIDGE -> touchesNode && !touchesPeer;
             case RING -> Math.abs(from - to) != 1 && Math.abs(from - to) != nodes - 1;
-            case ISOLATION -> touchesNode;
+            case ISOLATE -> touchesNode;
             default -> false;
         };
-    }
-
-    @Override
-    public String toString() {
-        String where = switch (kind) {
-            case RING, DISK_STALL, ESCAPE_SEQUENCE, MISSING_AGENT, PACKET_LOSS -> "";
-            case LINK, FLAPPING_LINK, ONE_WAY_LINK, BRIDGE -> " " + nodeName() + "-node" + peer;
-            case QUORUM_LOSS -> " from " + nodeName() + " on";
-            default -> " " + nodeName();
-        };
-        return kind.name().toLowerCase(Locale.ROOT)
-                + where
-                + length.map(time -> " for " + time.toMillis() + " ms").orElse("");
     }
 }

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +24,8 @@ final class FlagResource {
     private static final String DEPLOYED = "/var/lib/systole/deploy/flag.jar";
 
     private final Bed bed;
-    private final Path jar;
+    private Path jar;
+    private int updates;
 
     FlagResource(Bed bed) {
         this.bed = bed;
@@ -36,6 +36,14 @@ final class FlagResource {
         Path target = bed.inside(node, DEPLOYED);
         Files.createDirectories(target.getParent());
         Files.move(Files.copy(jar, target.resolveSibling(".flag.jar")), target, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Replaces the plug-in with a newer version, unless it is not deployed. */
+    void update(String node) throws IOException {
+        if (Files.exists(bed.inside(node, DEPLOYED))) {
+            jar = new PlugInBuilder(bed.directory().resolve("flag")).flag("1.0." + ++updates);
+            deploy(node);
+        }
     }
 
     /** Returns when the node has logged that the agent is gone. */
@@ -55,13 +63,6 @@ final class FlagResource {
                         .filter(file -> file.length() == 0 && file.exists())
                         .isPresent())
                 .toList();
-    }
-
-    /** Makes its monitor fail with this message until it is restarted. */
-    void fail(String message) throws IOException {
-        for (String node : holders()) {
-            Files.writeString(file(node).orElseThrow(), message, StandardOpenOption.WRITE);
-        }
     }
 
     private Optional<Path> file(String node) {

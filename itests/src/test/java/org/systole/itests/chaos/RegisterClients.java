@@ -4,11 +4,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.systole.itests.chaos.RegisterOperation.OperationType;
 import org.systole.itests.fixture.BackgroundTasks;
 import org.systole.testbed.Bed;
@@ -38,6 +41,8 @@ final class RegisterClients {
     private final Bed bed;
     private final AtomicLong sequence = new AtomicLong();
     private final List<RegisterOperation> history = Collections.synchronizedList(new ArrayList<>());
+
+    private volatile boolean ownsEpoch = true;
 
     private record Document(String epoch, String value) {}
 
@@ -94,15 +99,29 @@ final class RegisterClients {
             case OUTDATED -> OperationType.REFUSED_WRITE;
             default -> OperationType.UNKNOWN_WRITE;
         };
-        history.add(new RegisterOperation(type, start, System.nanoTime(), read.value(), value));
+        if (ownsEpoch || type != OperationType.REFUSED_WRITE) {
+            history.add(new RegisterOperation(type, start, System.nanoTime(), read.value(), value));
+        }
     }
 
     private Programs.Ended run(String node, String... words) {
         return bed.command(LIMIT, node, List.of(words));
     }
 
-    /** Complete only after the clients have stopped: a read can be recorded before the write that it saw. */
-    List<RegisterOperation> history() {
-        return List.copyOf(history);
+    /** From now on, commands change the epoch too, so a refusal says nothing about the register. */
+    void expectOtherChanges() {
+        ownsEpoch = false;
+    }
+
+    Map<OperationType, Long> counts() {
+        return List.copyOf(history).stream()
+                .collect(Collectors.groupingBy(RegisterOperation::type, TreeMap::new, Collectors.counting()));
+    }
+
+    /** Call it after the clients have stopped: a read can be recorded before the write that it saw. */
+    Optional<String> violation() {
+        return counts().keySet().containsAll(List.of(OperationType.READ, OperationType.WRITE))
+                ? LinearizabilityChecker.violation(INITIAL, List.copyOf(history))
+                : Optional.of("the clients did not get through: " + counts());
     }
 }

@@ -2,119 +2,116 @@ package org.systole.itests.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
+import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.systole.itests.chaos.ChaosSettings.Fencing;
-import org.systole.itests.chaos.ChaosSettings.Network;
+import org.systole.simulator.cluster.Setup;
+import org.systole.simulator.story.Story;
 import org.systole.testbed.NodeProcess;
 
-/** One chosen fault, under the load and the checks of a chaos run. */
+/** Chosen faults, under the load and the checks of the search on real nodes. */
 @Tag("cluster")
 @Timeout(value = 12, unit = TimeUnit.MINUTES)
 class SingleFaultIT {
-    private static ChaosCluster start(String name, Fencing fencing) throws Exception {
-        return ChaosCluster.start(name, new ChaosSettings(3, fencing, Network.MCAST));
+    private RealRun run;
+    private ChaosCluster cluster;
+
+    private void start(String name, int voters, Fencing fencing, String network) throws IOException {
+        Setup setup = Story.parse(List.of(
+                        "setup voters " + voters,
+                        "setup real " + fencing.name().toLowerCase(Locale.ROOT),
+                        "setup network " + network))
+                .setup();
+        run = RealRun.start(name, setup, List.of(), System.out::println);
+        cluster = run.cluster;
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"ESCAPE_SEQUENCE", "MISSING_AGENT"})
-    void aFailedResourceIsRestarted(FaultKind kind) throws Exception {
-        try (ChaosCluster cluster = start(kind.name(), Fencing.POWER);
-                ChaosRun run = new ChaosRun(cluster, 1)) {
-            run.begin();
-            run.play(List.of(new Fault(kind, 1, 2, Optional.empty())));
-            run.finish();
+    private void play(String... faults) throws IOException, InterruptedException {
+        Stream<String> steps = Stream.of(faults).map(fault -> "idle: " + fault);
+        Story story = Story.parse(
+                Stream.concat(run.story().toString().lines(), steps).toList());
+        assertThat(run.play(story.script(), () -> true)).isEmpty();
+    }
+
+    private String leader() {
+        return cluster.story().coordinator("node1").orElseThrow();
+    }
+
+    @AfterEach
+    void close() {
+        if (run != null) {
+            run.close();
         }
+    }
+
+    @Test
+    void aFailedResourceIsRestarted() throws Exception {
+        start("failed-resource", 3, Fencing.POWER, "mcast");
+        String holder = cluster.flag().holders().get(0);
+        play(
+                "escape-sequence " + holder + " flag",
+                "missing-agent " + (holder.equals("node1") ? "node2" : "node1") + " flag");
     }
 
     @ParameterizedTest
     @EnumSource
     void aMemberThatDoesNotFollowTheLogIsFenced(Fencing fencing) throws Exception {
-        try (ChaosCluster cluster = start("lagging-member", fencing);
-                ChaosRun run = new ChaosRun(cluster, 1)) {
-            run.begin();
-            int follower = cluster.story().coordinator("node1").equals(Optional.of("node3")) ? 2 : 3;
-
-            run.play(List.of(new Fault(FaultKind.LARGE_PACKET_LOSS, follower, 1, Optional.empty())));
-
-            run.finish();
-            assertThat(cluster.fencings("node" + follower)).isPositive();
-            if (fencing == Fencing.POWER) {
-                assertThat(cluster.bed().nodes())
-                        .anySatisfy(node -> assertThat(cluster.bed()
-                                        .nodeProcess(node)
-                                        .orElseThrow()
-                                        .console())
-                                .content()
-                                .contains("node" + follower + " is unclean: it does not keep up"));
-            }
+        start("lagging-member", 3, fencing, "mcast");
+        String follower = leader().equals("node3") ? "node2" : "node3";
+        play("large-packet-loss " + follower);
+        assertThat(cluster.fencings(follower)).isPositive();
+        if (fencing == Fencing.POWER) {
+            assertThat(cluster.bed().nodes())
+                    .anySatisfy(node -> assertThat(cluster.bed()
+                                    .nodeProcess(node)
+                                    .orElseThrow()
+                                    .console())
+                            .content()
+                            .contains(follower + " is unclean: it does not keep up"));
         }
     }
 
     @Test
     void aCoordinatorWhoseControllerDiesExitsAndIsFenced() throws Exception {
-        try (ChaosCluster cluster = start("dead-controller", Fencing.POWER);
-                ChaosRun run = new ChaosRun(cluster, 1)) {
-            run.begin();
-            String leader = cluster.story().coordinator("node1").orElseThrow();
-            NodeProcess process = cluster.bed().nodeProcess(leader).orElseThrow();
-            run.play(List.of(new Fault(FaultKind.THREAD_DEATH, cluster.bed().number(leader), 1, Optional.empty())));
-            run.finish();
-
-            assertThat(process.console()).content().contains("exits with 71", "systole-controller has died");
-        }
+        start("dead-controller", 3, Fencing.POWER, "mcast");
+        String leader = leader();
+        NodeProcess process = cluster.bed().nodeProcess(leader).orElseThrow();
+        play("thread-death " + leader);
+        assertThat(process.console()).content().contains("exits with 71", "systole-controller has died");
     }
 
     @Test
     void aLeaderThatCannotCommitIsReplaced() throws Exception {
-        try (ChaosCluster cluster = start("blocked-leader", Fencing.POWER);
-                ChaosRun run = new ChaosRun(cluster, 1)) {
-            run.begin();
-            int leader =
-                    cluster.bed().number(cluster.story().coordinator("node1").orElseThrow());
-            run.play(List.of(new Fault(FaultKind.LARGE_PACKET_LOSS, leader, 1, Optional.empty())));
-            run.finish();
-        }
+        start("blocked-leader", 3, Fencing.POWER, "mcast");
+        play("large-packet-loss " + leader());
     }
 
     @Test
     void aRingOfFiveOverUnicastCostsNoNode() throws Exception {
-        try (ChaosCluster cluster = ChaosCluster.start("ring", new ChaosSettings(5, Fencing.WATCHDOG, Network.UCAST));
-                ChaosRun run = new ChaosRun(cluster, 1)) {
-            run.begin();
-            run.play(List.of(new Fault(FaultKind.BRIDGE, 1, 2, Optional.empty())));
-            run.play(List.of(new Fault(FaultKind.RING, 1, 2, Optional.empty())));
-            run.finish();
-        }
+        start("ring", 5, Fencing.WATCHDOG, "ucast");
+        play("bridge node1 node2", "repair node1", "ring node1");
     }
 
     @Test
     void oneOfTwoNodesTakesOverFromAHalfDeadPeer() throws Exception {
-        try (ChaosCluster cluster = ChaosCluster.start("pair", new ChaosSettings(2, Fencing.POWER, Network.UCAST));
-                ChaosRun run = new ChaosRun(cluster, 1)) {
-            run.begin();
-            run.play(List.of(new Fault(FaultKind.PAUSE, 1, 2, Optional.empty())));
-            run.play(List.of(new Fault(FaultKind.DISK_HANG, 2, 1, Optional.empty())));
-            run.play(List.of(new Fault(FaultKind.RESTORE, 1, 2, Optional.of(Duration.ofSeconds(1)))));
-            run.finish();
-        }
+        start("pair", 2, Fencing.POWER, "ucast");
+        play("pause node1 20000", "disk-hang node2", "repair node2", "restore node1 1000");
+        assertThat(cluster.fencings("node1")).isPositive();
     }
 
     @Test
     void thePreferredNodeDoesNotFenceItsPeerWhenItsOwnDiskHangs() throws Exception {
-        try (ChaosCluster cluster = ChaosCluster.start("hung-pair", new ChaosSettings(2, Fencing.SBD, Network.MCAST));
-                ChaosRun run = new ChaosRun(cluster, 1)) {
-            run.begin();
-            run.play(List.of(new Fault(FaultKind.DISK_HANG, 1, 2, Optional.empty())));
-            run.finish();
-            assertThat(cluster.fencings("node2")).isZero();
-        }
+        start("hung-pair", 2, Fencing.SBD, "mcast");
+        play("disk-hang node1");
+        assertThat(cluster.fencings("node2")).isZero();
     }
 }

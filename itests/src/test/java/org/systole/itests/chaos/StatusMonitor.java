@@ -6,8 +6,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.systole.itests.fixture.BackgroundTasks;
 import org.systole.testbed.story.StoryCluster;
 
@@ -19,6 +21,9 @@ final class StatusMonitor {
 
     private final StoryCluster story;
     private final Map<String, Long> lastPowered = new ConcurrentHashMap<>();
+    /** When each server was last allowed to be down. */
+    private final Map<Integer, Long> lastExcused = new ConcurrentHashMap<>();
+
     private final List<String> violations = new CopyOnWriteArrayList<>();
     private final AtomicLong samples = new AtomicLong();
     private final AtomicLong samplesInOutages = new AtomicLong();
@@ -37,6 +42,13 @@ final class StatusMonitor {
         notePower();
         tasks.repeat(Duration.ofMillis(200), this::notePower);
         story.bed().nodes().forEach(node -> tasks.repeat(Duration.ofSeconds(1), () -> sample(node)));
+    }
+
+    /** Call it often, with the servers whose absence the status must show. */
+    void expect(IntPredicate expected) {
+        IntStream.range(0, story.groups())
+                .filter(expected.negate())
+                .forEach(group -> lastExcused.put(group, System.nanoTime()));
     }
 
     private void notePower() {
@@ -60,7 +72,8 @@ final class StatusMonitor {
             violations.add(node + " shows a node as online that has been off for 15 s:\n" + status);
         }
         for (int group = 0; group < story.groups(); group++) {
-            if (story.client().latest(story.address(group)).orElseThrow().answered() < since) {
+            if (story.client().latest(story.address(group)).orElseThrow().answered() < since
+                    && lastExcused.getOrDefault(group, since) <= since) {
                 samplesInOutages.incrementAndGet();
                 if (isHealthy(status)) {
                     violations.add(node + " reports HEALTHY after 15 s without server" + group + ":\n" + status);

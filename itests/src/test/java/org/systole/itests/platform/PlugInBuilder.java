@@ -45,7 +45,11 @@ public final class PlugInBuilder {
 
     /** The demo agent {@code ocf:demo:Flag}. */
     public Path flag() {
-        return fromResource("demo.flag", "demo/FlagAgent.java");
+        return flag("1.0.0");
+    }
+
+    public Path flag(String version) {
+        return fromResource("demo.flag", version, "demo/FlagAgent.java");
     }
 
     /** A plug-in that ends the node's controller thread. */
@@ -54,9 +58,13 @@ public final class PlugInBuilder {
     }
 
     public Path fromResource(String name, String file) {
+        return fromResource(name, "1.0.0", file);
+    }
+
+    private Path fromResource(String name, String version, String file) {
         try (InputStream source = PlugInBuilder.class.getResourceAsStream("/" + file)) {
             String text = new String(source.readAllBytes(), StandardCharsets.UTF_8);
-            return build(name, "1.0.0", file, text, "");
+            return build(name, version, file, text, "");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -8,7 +8,7 @@ final class Circumstances {
     private Circumstances() {}
 
     /** A slash and a name, or nothing. */
-    static String of(Facts facts) {
+    static String of(ObservedFacts facts) {
         boolean attributesChanged = facts.episode()
                 .seen(
                         Observation.Kind.STARTED,
@@ -18,7 +18,7 @@ final class Circumstances {
                         Observation.Kind.DEMOTED)
                 .anyMatch(seen -> facts.episode().configurations.stream()
                         .flatMap(configured -> configured.resource(seen.resource()).stream())
-                        .anyMatch(resource -> !resource.agent().equals(SimulatedAgent.SERVICE)));
+                        .anyMatch(resource -> resource.agent().matches(SimulatedAgent.STATEFUL + "|" + SimulatedAgent.PING)));
         if (facts.members().isEmpty()) {
             return "/quorum";
         }

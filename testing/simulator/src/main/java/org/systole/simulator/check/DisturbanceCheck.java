@@ -4,8 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
-import org.systole.api.model.ResourceId;
 import org.systole.simulator.cluster.Observation;
 import org.systole.simulator.cluster.SimulatedAgent;
 import org.systole.simulator.story.Step;
@@ -19,13 +17,13 @@ public final class DisturbanceCheck implements Check {
                     + "|fence (forget|release)|user|acknowledge|unacknowledge)"
                     + "|crm_resource .*--(refresh|cleanup)|crm_mon";
 
-    private final Facts facts;
+    private final ObservedFacts facts;
     private boolean hadFailures;
 
     /** The primitives whose restart was still due when the episode began. */
     private List<String> outdated = List.of();
 
-    public DisturbanceCheck(Facts facts) {
+    public DisturbanceCheck(ObservedFacts facts) {
         this.facts = facts;
     }
 
@@ -39,7 +37,7 @@ public final class DisturbanceCheck implements Check {
         if (episode.beganCalm && reasons.isEmpty()) {
             episode.seen(Observation.Kind.STOPPED, Observation.Kind.DEMOTED, Observation.Kind.MIGRATED)
                     .findFirst()
-                    .ifPresent(seen -> facts.cluster.report(kind("disturbed"), seen + " without a reason"));
+                    .ifPresent(seen -> facts.world.report(kind("disturbed"), seen + " without a reason"));
         } else if (episode.beganCalm
                 && reasons.size() == 1
                 && !episode.hasNodeFault()
@@ -47,7 +45,7 @@ public final class DisturbanceCheck implements Check {
             episode.seen(Observation.Kind.STOPPED)
                     .filter(stop -> isNeedless(stop, reasons.get(0)))
                     .findFirst()
-                    .ifPresent(stop -> facts.cluster.report(
+                    .ifPresent(stop -> facts.world.report(
                             kind("needless-restart"),
                             stop.resource() + " was stopped on " + stop.node()
                                     + " and runs there again, without a reason"));
@@ -55,12 +53,13 @@ public final class DisturbanceCheck implements Check {
                     .filter(this::isAbandoned)
                     .findFirst()
                     .ifPresent(migration ->
-                            facts.cluster.report(kind("abandoned-migration"), migration + ", and was then restarted"));
+                            facts.world.report(kind("abandoned-migration"), migration + ", and was then restarted"));
         }
         hadFailures = !facts.failures.isEmpty();
         outdated = facts.configured().primitives().stream()
                 .filter(facts::isHeld)
-                .filter(primitive -> isOutdated(primitive) || awaitsRestart(primitive) || isMarkedAsFailed(primitive))
+                .filter(primitive ->
+                        isOutdated(primitive) || awaitsRestart(primitive) || facts.isMarkedAsFailed(primitive))
                 .map(Resource::id)
                 .toList();
     }
@@ -84,19 +83,14 @@ public final class DisturbanceCheck implements Check {
 
     /** A hold that begins after the request postpones the restart. */
     private boolean awaitsRestart(Resource primitive) {
-        return facts.cluster.log.committed().nodes().values().stream()
-                .anyMatch(node -> "STOP".equals(node.attributes().get("#restart-" + primitive.id())));
-    }
-
-    private boolean isMarkedAsFailed(Resource primitive) {
-        return facts.cluster.log.committed().nodes().values().stream()
-                .flatMap(node -> Stream.ofNullable(node.resources().get(new ResourceId(primitive.id()))))
-                .anyMatch(record -> record.known().failed());
+        return facts.world.setup().machines().stream()
+                .map(facts.world::transientAttributes)
+                .anyMatch(attributes -> "STOP".equals(attributes.get("#restart-" + primitive.id())));
     }
 
     private boolean isOutdated(Resource primitive) {
         return facts.places(primitive.id(), false).stream()
-                .anyMatch(node -> !facts.cluster
+                .anyMatch(node -> !facts.world
                         .machine(node)
                         .services
                         .get(primitive.id())
@@ -117,7 +111,7 @@ public final class DisturbanceCheck implements Check {
                         && seen.node().equals(stop.node()));
         return ranBefore
                 && !outdated.contains(stop.resource())
-                && facts.cluster.machine(stop.node()).runs(stop.resource())
+                && facts.world.machine(stop.node()).runs(stop.resource())
                 && episode.inEveryVersion(
                                 stop.resource(),
                                 (configured, resource) ->

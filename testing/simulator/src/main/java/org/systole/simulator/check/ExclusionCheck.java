@@ -5,38 +5,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.systole.api.model.NodeId;
-import org.systole.core.state.Entry;
-import org.systole.simulator.cluster.Machine;
 import org.systole.simulator.cluster.Observation;
 
 /** Nothing runs twice, and no clone has more instances or primaries than it may. */
 public final class ExclusionCheck implements Check {
-    private final Facts facts;
+    private final ObservedFacts facts;
 
     /** The services that ran on a machine whose agent could not tell, as resource and node. */
     private final Set<List<String>> unverifiable = new HashSet<>();
 
-    public ExclusionCheck(Facts facts) {
+    public ExclusionCheck(ObservedFacts facts) {
         this.facts = facts;
-        // Before a cleanup, an operator ends what a failed stop has left.
-        facts.cluster.log.listen((before, entry, after) -> {
-            if (entry instanceof Entry.CleanUp cleanUp && !cleanUp.retry() && isCleaningUp()) {
-                endHidden(cleanUp.resource().value());
-            }
-        });
-    }
-
-    private boolean isCleaningUp() {
-        return facts.episode().steps.stream()
-                .anyMatch(step -> step.text().matches(".*(cleanup|crm_failcount|failcount reset).*"));
-    }
-
-    private void endHidden(String resource) {
-        for (Machine machine : facts.cluster.machines()) {
-            if (machine.runs(resource) && machine.services.get(resource).hidden) {
-                facts.cluster.endService(machine.node, resource, "was ended by the operator");
-            }
-        }
     }
 
     @Override
@@ -44,7 +23,7 @@ public final class ExclusionCheck implements Check {
         List<String> key = List.of(seen.resource(), seen.node().value());
         switch (seen.kind()) {
             case FAILED -> {
-                if (facts.cluster.machine(seen.node()).faults.withoutProgram.contains(seen.resource())) {
+                if (facts.world.machine(seen.node()).faults.withoutProgram.contains(seen.resource())) {
                     unverifiable.add(key);
                 }
             }
@@ -67,7 +46,7 @@ public final class ExclusionCheck implements Check {
                             (configured, resource) -> Optional.of(
                                             id + (promoted ? " is promoted on " : " runs on ") + places)
                                     .filter(any -> places.size() > limit(resource, promoted)))
-                    .ifPresent(text -> facts.cluster.report(kind(id, promoted, places), text));
+                    .ifPresent(text -> facts.world.report(kind(id, promoted, places), text));
         }
     }
 
@@ -86,7 +65,7 @@ public final class ExclusionCheck implements Check {
             return "runs-twice/agent-cannot-tell";
         }
         if (places.stream()
-                .anyMatch(node -> facts.cluster.machine(node).services.get(id).hidden)) {
+                .anyMatch(node -> facts.world.machine(node).services.get(id).hidden)) {
             return "runs-twice/after-failed-stop";
         }
         return promoted

@@ -2,11 +2,12 @@ package org.systole.simulator.check;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.systole.core.state.Entry;
+import org.systole.api.model.NodeId;
 import org.systole.simulator.cluster.Observation;
-import org.systole.simulator.cluster.SimulatedCluster;
+import org.systole.simulator.cluster.ObservedCluster;
 
 /** The failures of agents that the cluster may still remember, collected from the machines. */
 final class FailureHistory {
@@ -20,7 +21,7 @@ final class FailureHistory {
 
     private final BooleanSupplier hasFencing;
 
-    FailureHistory(SimulatedCluster cluster, BooleanSupplier hasFencing) {
+    FailureHistory(ObservedCluster cluster, BooleanSupplier hasFencing) {
         this.hasFencing = hasFencing;
         cluster.observe(seen -> {
             if (seen.kind() == Observation.Kind.FAILED) {
@@ -32,14 +33,13 @@ final class FailureHistory {
                 deaths.add(seen);
             }
         });
-        cluster.log.listen((before, entry, after) -> {
-            if (entry instanceof Entry.CleanUp cleanUp && !cleanUp.retry()) {
-                failures.removeIf(
-                        failure -> failure.resource().equals(cleanUp.resource().value())
-                                && cleanUp.node().orElse(failure.node()).equals(failure.node())
-                                && cluster.agenda.now() - failure.at() > REPORTED_MILLIS);
-            }
-        });
+    }
+
+    /** @param node empty for all nodes */
+    void cleanedUp(String resource, Optional<NodeId> node, long now) {
+        failures.removeIf(failure -> failure.resource().equals(resource)
+                && node.orElse(failure.node()).equals(failure.node())
+                && now - failure.at() > REPORTED_MILLIS);
     }
 
     /** An operator has marked the resource as failed. */

@@ -7,14 +7,14 @@ import org.systole.cib.Element;
 
 /** Whether the configuration lets a primitive run, or be promoted, on a node, whatever runs elsewhere. */
 final class Permission {
-    private final Facts facts;
+    private final ObservedFacts facts;
     private final Resource primitive;
     private final NodeId node;
     private final boolean promoted;
     private Optional<String> prohibition = Optional.empty();
     private boolean doubtful;
 
-    Permission(Facts facts, Resource primitive, NodeId node, boolean promoted) {
+    Permission(ObservedFacts facts, Resource primitive, NodeId node, boolean promoted) {
         this.facts = facts;
         this.primitive = primitive;
         this.node = node;
@@ -46,11 +46,9 @@ final class Permission {
         doubtful |= roles.stream().anyMatch(role -> !role.equalsIgnoreCase("Started"));
         forbidIf(facts.configured().is("stop-all-resources"), "all resources are to stop");
         forbidIf(facts.isSet(node, "standby"), "the node is in standby");
-        doubtful |=
-                SecretCheck.rejection(facts.cluster.log.committed(), primitive).isPresent()
-                        || SecretCheck.isLost(facts.cluster.log.committed(), primitive);
+        doubtful |= facts.hasRejectedValue(primitive) || facts.hasLostSecret(primitive);
         forbidIf(facts.attributes(node).containsKey("systole-reboot"), "the node has the turn to reboot");
-        forbidIf(facts.cluster.isWitness(node), "the node is a witness");
+        forbidIf(facts.world.isWitness(node), "the node is a witness");
         doubtful |= facts.isSet(node, "maintenance")
                 || facts.attributes(node).keySet().stream().anyMatch(name -> name.startsWith("#health"));
         boolean optIn = !Resource.isTrue(facts.configured().option("symmetric-cluster", "true"))

@@ -12,15 +12,15 @@ import org.systole.simulator.cluster.Violation;
 
 /** In the end, what runs is what the configuration allows: by role, bans, tickets, dependencies and capacity. */
 public final class PlacementCheck implements Check {
-    private final Facts facts;
+    private final ObservedFacts facts;
 
-    public PlacementCheck(Facts facts) {
+    public PlacementCheck(ObservedFacts facts) {
         this.facts = facts;
     }
 
     @Override
     public Optional<Violation> unmet() {
-        return facts.cluster.machines().stream()
+        return facts.world.machines().stream()
                 .flatMap(machine -> machine.services.entrySet().stream()
                         .filter(service -> !service.getValue().hidden)
                         .flatMap(service -> judge(machine, service.getKey()).stream()))
@@ -46,25 +46,13 @@ public final class PlacementCheck implements Check {
                 .or(() -> brokenDependency(machine, primitive.get()).map(as.apply("misplaced/dependency")))
                 .or(() -> overload(machine, primitive.get()).map(as.apply("misplaced/capacity")))
                 .or(() -> outdated(machine, primitive.get())
-                        .filter(any -> !SecretCheck.isLost(facts.cluster.log.committed(), primitive.get()))
+                        .filter(any -> !facts.hasLostSecret(primitive.get()))
                         .map(as.apply("misplaced/parameters")));
     }
 
     /** A lease also ends on a node without quorum, if that node has seen it. Direct dependents stop too. */
     private Optional<Violation> expiredLease(Machine machine, Resource primitive) {
-        boolean knows = facts.cluster
-                .process(machine.node)
-                .filter(process -> !process.isPaused()
-                        && process.controller().state().node(machine.node).isLiving(process.incarnation())
-                        && process.controller()
-                                .state()
-                                .tickets()
-                                .equals(facts.cluster.log.committed().tickets())
-                        && process.controller()
-                                .state()
-                                .configuration()
-                                .equals(facts.configured().xml()))
-                .isPresent();
+        boolean knows = facts.knowsTickets(machine.node);
         boolean held = facts.configured().is("maintenance-mode")
                 || facts.isSet(machine.node, "maintenance")
                 || facts.configured().related(primitive).stream()
@@ -81,9 +69,7 @@ public final class PlacementCheck implements Check {
                         && !held
                         && constraint.attribute("loss-policy", "stop").equals("stop"))
                 .map(constraint -> constraint.attribute("ticket", ""))
-                .filter(ticket -> facts.cluster
-                        .log
-                        .committed()
+                .filter(ticket -> facts.world
                         .tickets()
                         .anyMatch(state -> state.id().equals(ticket)
                                 && state.attribute("expires").isPresent()
@@ -130,7 +116,7 @@ public final class PlacementCheck implements Check {
     private static Optional<String> outdated(Machine machine, Resource primitive) {
         SortedMap<String, String> wanted = Resource.pairs(primitive.element(), "instance_attributes");
         SortedMap<String, String> actual = machine.services.get(primitive.id()).parameters;
-        return Stream.of("size", "colour")
+        return Stream.of("size", "colour", "cidr_netmask", "iflabel", "options", "pidfile")
                 .filter(name -> !Objects.equals(wanted.get(name), actual.get(name)))
                 .findFirst()
                 .map(name -> "it has " + name + "=" + actual.get(name) + " instead of " + wanted.get(name));

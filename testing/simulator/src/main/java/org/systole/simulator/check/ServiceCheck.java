@@ -15,9 +15,9 @@ import org.systole.simulator.cluster.Violation;
  * and a promotable clone has a primary. That needs no cleanup, and no more nodes than a quorum.
  */
 public final class ServiceCheck implements Check {
-    private final Facts facts;
+    private final ObservedFacts facts;
 
-    public ServiceCheck(Facts facts) {
+    public ServiceCheck(ObservedFacts facts) {
         this.facts = facts;
     }
 
@@ -45,7 +45,7 @@ public final class ServiceCheck implements Check {
     private boolean involves(Resource primitive, Set<NodeId> nodes) {
         return nodes.stream()
                 .anyMatch(node -> facts.configured().related(primitive).stream()
-                        .anyMatch(other -> facts.cluster.machine(node).runs(other.id())));
+                        .anyMatch(other -> facts.world.machine(node).runs(other.id())));
     }
 
     private String kind(Resource primitive, boolean promoted) {
@@ -70,7 +70,7 @@ public final class ServiceCheck implements Check {
         }
         return facts.members().stream()
                 .filter(node -> !excluded.contains(node))
-                .filter(node -> !facts.cluster.devices.cannotUnfence(node) && !facts.awaitsFencing(node))
+                .filter(node -> !facts.cannotUnfence(node) && !facts.awaitsFencing(node))
                 .filter(node -> !places.contains(node) && new Permission(facts, primitive, node, promoted).isGiven())
                 .filter(node -> promoted ? hasPromotionScore(primitive, node) : hasCapacity(primitive, node))
                 .filter(node -> !isExcludedByFailure(primitive, node, places.isEmpty())
@@ -79,7 +79,7 @@ public final class ServiceCheck implements Check {
     }
 
     private boolean hasPromotionScore(Resource primitive, NodeId node) {
-        return facts.cluster.machine(node).runs(primitive.id())
+        return facts.world.machine(node).runs(primitive.id())
                 && (primitive.agent().equals(SimulatedAgent.STATEFUL)
                         || facts.configured().attributes(node).containsKey("master-" + primitive.id()))
                 && primitive.top().primitives().size() == 1;
@@ -89,7 +89,7 @@ public final class ServiceCheck implements Check {
     private boolean hasCapacity(Resource primitive, NodeId node) {
         int needed = facts.configured().primitives().stream()
                 .filter(other -> other.id().equals(primitive.id())
-                        || facts.cluster.machine(node).runs(other.id())
+                        || facts.world.machine(node).runs(other.id())
                         || isWaiting(other, node))
                 .mapToInt(Resource::utilization)
                 .sum();
@@ -117,7 +117,7 @@ public final class ServiceCheck implements Check {
                                         .of(member)
                                         .noneMatch(failure -> failure.detail().equals("stop")));
         return family.stream()
-                        .anyMatch(member -> facts.cluster
+                        .anyMatch(member -> facts.world
                                 .machine(node)
                                 .faults
                                 .canFail(member.id(), "start", "promote", "monitor", AgentFaults.CRASH))

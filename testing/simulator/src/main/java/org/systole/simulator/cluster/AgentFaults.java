@@ -60,7 +60,7 @@ public final class AgentFaults {
         return undeployed || !withoutProgram.isEmpty() || !failures.isEmpty();
     }
 
-    void clear() {
+    public void clear() {
         failures.clear();
         delays.clear();
         withoutProgram.clear();

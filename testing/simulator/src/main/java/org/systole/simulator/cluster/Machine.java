@@ -75,12 +75,12 @@ public final class Machine {
         /** Whether a stop has removed what the agent looks for, while a process lives on. */
         public boolean hidden;
 
-        Service(SortedMap<String, String> parameters) {
+        public Service(SortedMap<String, String> parameters) {
             this.parameters = parameters;
         }
     }
 
-    Machine(NodeId node) {
+    public Machine(NodeId node) {
         this.node = node;
     }
 

@@ -40,11 +40,19 @@ public record Setup(long seed, SortedMap<String, String> settings) {
             case "spares" -> requireNumber(name, value, 0, MOST_SPARES);
             case "agent-ms", "boot-ms", "deadtime-ms", "plan-ms", "switch-ms", "watchdog-s" ->
                 requireNumber(name, value, 1, MOST_TIME_UNITS);
+            case "real" -> requireMatch(name, value, "power|watchdog|sbd");
+            case "network" -> requireMatch(name, value, "(mcast|ucast)(-redundant)?(-ipv6)?");
             default -> {
                 if (!name.matches("scopes|script-agents|slow-agents|witness|workers-key")) {
                     throw new IllegalArgumentException("there is no setting '" + name + "'; see SetupGenerator");
                 }
             }
+        }
+    }
+
+    private static void requireMatch(String name, String value, String pattern) {
+        if (!value.matches(pattern)) {
+            throw new IllegalArgumentException(name + " must match " + pattern + ", but is '" + value + "'");
         }
     }
 
@@ -71,6 +79,11 @@ public record Setup(long seed, SortedMap<String, String> settings) {
         return settings.containsKey(name);
     }
 
+    /** Whether the story is for real nodes. Their workers begin at {@code node1}, and the voters follow. */
+    public boolean isReal() {
+        return has("real");
+    }
+
     public Setup without(String name) {
         SortedMap<String, String> rest = new TreeMap<>(settings);
         rest.remove(name);
@@ -79,7 +92,8 @@ public record Setup(long seed, SortedMap<String, String> settings) {
 
     /** The nodes of {@code ha.cf}. */
     public List<NodeId> founders() {
-        return IntStream.rangeClosed(1, (int) number("voters", 3))
+        int before = isReal() ? workers().size() : 0;
+        return IntStream.rangeClosed(before + 1, before + (int) number("voters", 3))
                 .mapToObj(Setup::node)
                 .toList();
     }
@@ -87,7 +101,7 @@ public record Setup(long seed, SortedMap<String, String> settings) {
     /** They are registered and started before the configuration is made. */
     public List<NodeId> workers() {
         return IntStream.range(0, (int) number("workers", 0))
-                .mapToObj(index -> node(FIRST_WORKER + index))
+                .mapToObj(index -> node((isReal() ? 1 : FIRST_WORKER) + index))
                 .toList();
     }
 

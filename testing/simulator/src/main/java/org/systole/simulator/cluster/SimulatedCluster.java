@@ -3,6 +3,7 @@ package org.systole.simulator.cluster;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -11,14 +12,16 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
 import org.systole.cib.change.NodesChange.Pace;
 import org.systole.core.model.Incarnation;
 import org.systole.core.request.Verb;
+import org.systole.core.state.Life;
 import org.systole.simulator.Agenda;
 import org.systole.simulator.SimulatedLog;
 
 /** The machines of one cluster, their processes, and the virtual clock that drives them. Used by one thread. */
-public final class SimulatedCluster implements SimulatedLog.Environment {
+public final class SimulatedCluster implements ObservedCluster, SimulatedLog.Environment {
     /** The wall time at which every simulation begins. */
     private static final long EPOCH_MILLIS = 1_700_000_000_000L;
 
@@ -75,9 +78,66 @@ public final class SimulatedCluster implements SimulatedLog.Environment {
         agenda.after(50, this::replicate);
     }
 
+    @Override
+    public Setup setup() {
+        return setup;
+    }
+
+    // ---- the committed state
+
+    @Override
+    public Optional<NodeId> leader() {
+        return log.leader();
+    }
+
+    @Override
+    public Element configuration() {
+        return log.committed().configuration();
+    }
+
+    @Override
+    public void observeConfiguration(Consumer<Element> observer) {
+        log.listen((before, entry, after) -> {
+            if (!before.configuration().equals(after.configuration())) {
+                observer.accept(after.configuration());
+            }
+        });
+    }
+
+    @Override
+    public Element tickets() {
+        return log.committed().tickets();
+    }
+
+    @Override
+    public Map<String, String> transientAttributes(NodeId node) {
+        return log.committed().node(node).attributes();
+    }
+
+    @Override
+    public boolean isMember(NodeId node) {
+        return process(node)
+                .filter(process -> !process.isPaused()
+                        && process.controller().quorate()
+                        && log.committed().node(node).isLiving(process.incarnation()))
+                .isPresent();
+    }
+
+    @Override
+    public boolean isSettled(NodeId node) {
+        return isMember(node)
+                ? !log.committed().node(node).draining()
+                : log.committed().node(node).life() == Life.DOWN;
+    }
+
     // ---- time
 
-    /** What a correct wall clock shows. */
+    @Override
+    public long now() {
+        return agenda.now();
+    }
+
+    @Override
     public long wallMillis() {
         return EPOCH_MILLIS + agenda.now();
     }
@@ -117,6 +177,12 @@ public final class SimulatedCluster implements SimulatedLog.Environment {
 
     // ---- observations
 
+    @Override
+    public List<AgentCall> calls() {
+        return calls;
+    }
+
+    @Override
     public void observe(Consumer<Observation> observer) {
         observers.add(observer);
     }
@@ -132,6 +198,7 @@ public final class SimulatedCluster implements SimulatedLog.Environment {
         trace.ifPresent(out -> out.accept("%8.3f  %s".formatted(agenda.now() / 1000.0, line.get())));
     }
 
+    @Override
     public void report(String kind, String text) {
         trace(() -> "VIOLATION " + kind + ": " + text);
         violations.accept(new Violation(kind, text));
@@ -144,15 +211,17 @@ public final class SimulatedCluster implements SimulatedLog.Environment {
 
     // ---- machines
 
+    @Override
     public Machine machine(NodeId node) {
         return machines.get(node);
     }
 
+    @Override
     public Collection<Machine> machines() {
         return machines.values();
     }
 
-    /** The nodes that belong to the cluster now. */
+    @Override
     public List<NodeId> nodes() {
         return provisioning.nodes();
     }
@@ -166,10 +235,12 @@ public final class SimulatedCluster implements SimulatedLog.Environment {
         return machine(node).worker;
     }
 
+    @Override
     public boolean hasWorkersKey(NodeId node) {
         return isWorker(node) && setup.has("workers-key");
     }
 
+    @Override
     public boolean isWitness(NodeId node) {
         return machine(node).witness || log.committed().roll().witnesses().contains(node);
     }
@@ -241,7 +312,22 @@ public final class SimulatedCluster implements SimulatedLog.Environment {
         }
     }
 
+    @Override
+    public boolean isDamaged(NodeId node) {
+        Machine machine = machine(node);
+        return machine.broken
+                || machine.partition != 0
+                || machine.faults.canFail()
+                || machine.faults.checksHang
+                || (!isRunning(node) && devices.suppliesPower(machine));
+    }
+
     // ---- processes
+
+    @Override
+    public boolean isRunning(NodeId node) {
+        return processes.containsKey(node);
+    }
 
     public Optional<NodeProcess> process(NodeId node) {
         return Optional.ofNullable(processes.get(node));
@@ -299,7 +385,7 @@ public final class SimulatedCluster implements SimulatedLog.Environment {
         });
     }
 
-    /** Whether an operation, a fencing, a boot, a pause or the detection of a failure is in progress. */
+    @Override
     public boolean isBusy() {
         return pendingTasks > 0;
     }

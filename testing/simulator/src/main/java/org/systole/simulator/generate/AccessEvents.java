@@ -57,7 +57,7 @@ final class AccessEvents {
         String name = moment.dice.pick(ACCOUNTS);
         String role = " " + moment.dice.oneOf("viewer", "operator");
         String password = " <<< " + SecretEvents.secret(moment);
-        String line = moment.cluster.log.committed().users().user(name).isEmpty()
+        String line = moment.simulated().log.committed().users().user(name).isEmpty()
                 ? "add " + name + role + password
                 : moment.dice.oneOf("role " + name + role, "password " + name + password, "remove " + name);
         return moment.command(moment.dice.oneOf("root", "root", "root", "operator", name), "systole user " + line);
@@ -70,7 +70,7 @@ final class AccessEvents {
             String name = dice.chance(0.3)
                     ? dice.pick(ACCOUNTS)
                     : moment.node(node -> dice.chance(0.1)
-                                    || moment.cluster.log.committed().isWorker(node))
+                                    || moment.simulated().log.committed().isWorker(node))
                             .map(NodeId::value)
                             .orElse("ana");
             return Optional.of(moment.command(
@@ -102,7 +102,7 @@ final class AccessEvents {
         return switch (moment.dice.between(0, 5)) {
             case 0, 1 -> EditEvents.rollback(moment);
             case 2 ->
-                moment.cluster.records.files.containsKey("cib.xml")
+                moment.simulated().records.files.containsKey("cib.xml")
                         ? moment.change("cibadmin --replace --scope configuration --xml-file cib.xml")
                         : moment.command("cibadmin --query --scope configuration > cib.xml");
             case 3 ->

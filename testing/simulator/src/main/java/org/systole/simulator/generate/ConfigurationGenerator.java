@@ -52,6 +52,15 @@ final class ConfigurationGenerator {
                         ? 0.75
                         : 0.4));
         dominant.removeIf(feature -> dice.chance(feature == Feature.ON_FAIL ? 0.9 : 0.6));
+        if (setup.isReal()) {
+            features.removeAll(EnumSet.of(
+                    Feature.PROMOTABLE,
+                    Feature.CONNECTIVITY,
+                    Feature.ON_FAIL,
+                    Feature.MIGRATION,
+                    Feature.CLONE_OPTIONS));
+            tops.add(new Top("server0", false, false));
+        }
     }
 
     List<String> draw() {
@@ -92,7 +101,7 @@ final class ConfigurationGenerator {
     }
 
     private void options() {
-        option(0.4, "no-quorum-policy", "freeze", "freeze", "demote", "suicide");
+        option(0.4, "no-quorum-policy", "freeze", "freeze", "demote", setup.isReal() ? "stop" : "suicide");
         option(0.3, "no-quorum-grace", "0");
         option(0.15, "failure-retry", "false");
         if (dice.chance(0.15)) {
@@ -123,7 +132,7 @@ final class ConfigurationGenerator {
             for (char member = 'a', last = (char) ('a' + dice.between(1, 2)); member <= last; member++) {
                 primitive(id + member, SimulatedAgent.SERVICE, " --group " + id);
             }
-            if (!features.contains(Feature.CLONES) || dice.chance(0.8)) {
+            if (!features.contains(Feature.CLONES) || dice.chance(0.8) || setup.isReal()) {
                 return new Top(id, false, false);
             }
             lines.add("clone create " + id + cloneOptions());
@@ -151,7 +160,8 @@ final class ConfigurationGenerator {
     }
 
     private void primitive(String id, String agent, String placement) {
-        StringBuilder line = new StringBuilder("resource create " + id + " " + agent);
+        StringBuilder line = new StringBuilder("resource create " + id + " "
+                + (setup.isReal() ? RealEvents.agent(setup, id, placement.startsWith(" clone")) : agent));
         line.append(" op monitor interval=4s").append(onFail("restart", "ignore", "block", "stop", "standby", "fence"));
         if (placement.startsWith(" promotable")) {
             line.append(" op monitor interval=3s role=Promoted").append(onFail("demote", "demote", "restart", "block"));
@@ -213,8 +223,9 @@ final class ConfigurationGenerator {
             lines.add(location + " rule score=" + dice.oneOf("-INFINITY", "300") + " rack eq b");
         }
         if (uses(Feature.TICKETS, 0.5)) {
+            String fence = setup.isReal() ? "stop" : "fence";
             lines.add("constraint ticket " + TICKET + " " + top.id() + " loss-policy="
-                    + dice.oneOf("stop", "stop", "stop", "freeze", "fence", top.promotable() ? "demote" : "stop"));
+                    + dice.oneOf("stop", "stop", "stop", "freeze", fence, top.promotable() ? "demote" : "stop"));
         }
     }
 

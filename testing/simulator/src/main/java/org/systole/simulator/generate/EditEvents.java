@@ -135,7 +135,7 @@ final class EditEvents {
     /** Exports the configuration, edits the file, or applies it, perhaps much later. */
     private static String apply(Moment moment) {
         Dice dice = moment.dice;
-        if (!moment.cluster.records.files.containsKey("cluster.yaml") || dice.chance(0.1)) {
+        if (!moment.simulated().records.files.containsKey("cluster.yaml") || dice.chance(0.1)) {
             return moment.command("systole config export > cluster.yaml");
         }
         if (dice.chance(0.2)) {
@@ -156,10 +156,10 @@ final class EditEvents {
 
     /** Mostly undoes the last change. It never goes back before the first fence device or resource. */
     static String rollback(Moment moment) {
-        long epoch = moment.cluster.log.committed().version().epoch();
-        long oldest = moment.cluster.records.configuredEpoch;
+        long epoch = moment.simulated().log.committed().version().epoch();
+        long oldest = moment.simulated().records.configuredEpoch;
         return moment.change("systole config rollback "
-                + moment.cluster.log.committed().version().adminEpoch() + "."
+                + moment.simulated().log.committed().version().adminEpoch() + "."
                 + Math.max(oldest, epoch - (moment.dice.chance(0.5) ? 1 : moment.dice.spread(6)))
                 + moment.dice.maybe(0.85, " --yes"));
     }
@@ -167,7 +167,7 @@ final class EditEvents {
     private static String pacemaker(Moment moment, String id) {
         Dice dice = moment.dice;
         if (dice.chance(0.2)) {
-            return moment.cluster.records.files.containsKey("cib.xml") && dice.chance(0.7)
+            return moment.simulated().records.files.containsKey("cib.xml") && dice.chance(0.7)
                     ? moment.change("cibadmin --replace --scope configuration --xml-file cib.xml")
                     : moment.command("cibadmin --query --scope configuration > cib.xml");
         }

@@ -6,8 +6,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
 import org.systole.simulator.cluster.AgentFaults;
-import org.systole.simulator.cluster.Machine;
-import org.systole.simulator.cluster.SimulatedCluster;
 
 /** The faults of machines and agents. */
 final class FaultEvents {
@@ -71,19 +69,10 @@ final class FaultEvents {
     static Optional<String> repair(Moment moment) {
         double share = moment.dice.chance(0.5) ? 1 : 0.5;
         return Optional.of(moment.cluster.nodes().stream()
-                        .filter(node -> isDamaged(moment.cluster, node) && moment.dice.chance(share))
+                        .filter(node -> moment.cluster.isDamaged(node) && moment.dice.chance(share))
                         .map(NodeId::value)
                         .collect(Collectors.joining(" ")))
                 .filter(nodes -> !nodes.isEmpty())
                 .map(nodes -> "repair " + nodes);
-    }
-
-    private static boolean isDamaged(SimulatedCluster cluster, NodeId node) {
-        Machine machine = cluster.machine(node);
-        return machine.broken
-                || machine.partition != 0
-                || machine.faults.canFail()
-                || machine.faults.checksHang
-                || (cluster.process(node).isEmpty() && cluster.devices.suppliesPower(machine));
     }
 }

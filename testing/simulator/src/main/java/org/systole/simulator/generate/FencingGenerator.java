@@ -132,7 +132,7 @@ final class FencingGenerator {
 
     /** A node that is not running is a likely target, because a request for it races with its join. */
     private static String order(Moment moment, String... commands) {
-        NodeId target = moment.node(node -> moment.cluster.process(node).isEmpty())
+        NodeId target = moment.node(node -> moment.simulated().process(node).isEmpty())
                 .filter(node -> moment.dice.chance(0.5))
                 .orElseGet(moment::victim);
         String command = moment.dice.oneOf(commands);
@@ -186,8 +186,8 @@ final class FencingGenerator {
     /** Something that happens to the executor or the target of a pending attempt. */
     static Optional<String> interference(Moment moment) {
         return moment.dice
-                .any(List.copyOf(moment.cluster.log.committed().fencings().values()))
-                .map(attempt -> moment.cluster.process(attempt.target()).isEmpty()
+                .any(List.copyOf(moment.simulated().log.committed().fencings().values()))
+                .map(attempt -> moment.simulated().process(attempt.target()).isEmpty()
                                 && !moment.follows("repair")
                                 && moment.dice.chance(0.8)
                         ? "repair " + attempt.target()
@@ -203,12 +203,12 @@ final class FencingGenerator {
 
     /** Repairs the devices, or switches a node on that was left off. */
     static Optional<String> repair(Moment moment) {
-        SimulatedCluster cluster = moment.cluster;
+        SimulatedCluster cluster = moment.simulated();
         if (cluster.devices.hasFault()) {
             return Optional.of("repair-devices");
         }
         return moment.node(node -> !cluster.devices.suppliesPower(cluster.machine(node)))
-                .map(node -> cluster.log.leader().isPresent() && moment.dice.chance(0.8)
+                .map(node -> cluster.leader().isPresent() && moment.dice.chance(0.8)
                         ? moment.command("systole fence on " + node + moment.dice.maybe(0.5, " --no-wait"))
                         : "switch-on " + node);
     }

@@ -45,7 +45,7 @@ final class FollowUps {
             return Optional.of(probeAgain(previous.split(" ", -1), moment));
         }
         Optional<NodeId> silentWorker = moment.cluster.nodes().stream()
-                .filter(moment.cluster::isWorker)
+                .filter(node -> !moment.cluster.setup().isReal() && moment.simulated().isWorker(node))
                 .filter(node -> previous.matches("(isolate|power-cut|.*\\$ systole fence off) " + node + "\\b.*"))
                 .findFirst();
         if (silentWorker.isPresent() && moment.dice.chance(0.3)) {
@@ -91,11 +91,14 @@ final class FollowUps {
 
     /** The operator makes sure that the node is off, or goes on to the next one. */
     static Optional<String> whileANodeIsDown(Moment moment) {
-        return moment.node(node -> moment.cluster.process(node).isEmpty()
-                        && moment.cluster.devices.suppliesPower(moment.cluster.machine(node)))
+        if (moment.cluster.setup().isReal()) {
+            return Optional.empty();
+        }
+        return moment.node(node -> moment.simulated().process(node).isEmpty()
+                        && moment.simulated().devices.suppliesPower(moment.cluster.machine(node)))
                 .flatMap(down -> moment.dice.chance(0.5) && moment.configured.hasFencing()
                         ? Optional.of("systole fence off " + down + moment.dice.maybe(0.7, " --no-wait"))
-                        : moment.node(node -> moment.cluster.process(node).isPresent())
+                        : moment.node(node -> moment.cluster.isRunning(node))
                                 .map(next -> "systole drain " + next))
                 .map(moment::command);
     }

@@ -55,9 +55,9 @@ final class MembershipEvents {
 
     /** Cuts the power of most voters, or gives up those that have none. */
     private static Optional<String> loseMajority(Moment moment) {
-        List<NodeId> voters = moment.cluster.voters();
+        List<NodeId> voters = moment.simulated().voters();
         String lost = names(voters.stream().filter(node -> !moment.cluster.machine(node).power));
-        if (!lost.isEmpty() && moment.cluster.log.leader().isEmpty()) {
+        if (!lost.isEmpty() && moment.cluster.leader().isEmpty()) {
             return Optional.of(moment.command("systole give-up " + lost + " --confirm"));
         }
         NodeId survivor = moment.dice.pick(voters);
@@ -71,7 +71,7 @@ final class MembershipEvents {
     }
 
     private static Optional<NodeId> spare(Moment moment) {
-        return moment.dice.any(moment.cluster.setup.machines().stream()
+        return moment.dice.any(moment.simulated().setup.machines().stream()
                 .filter(node -> !moment.cluster.nodes().contains(node))
                 .toList());
     }
@@ -79,7 +79,7 @@ final class MembershipEvents {
     /** For a change that needs a node that is down. Without one, it mostly shuts one down. */
     private static EventKind onceDown(BiFunction<Moment, NodeId, Optional<String>> draw) {
         return EventKind.ifPossible(moment -> moment.node(
-                                node -> moment.cluster.process(node).isEmpty())
+                                node -> moment.simulated().process(node).isEmpty())
                         .or(() -> Optional.of(moment.node()).filter(any -> moment.dice.chance(0.2)))
                         .map(node -> draw.apply(moment, node))
                         .orElseGet(() -> Optional.of("shut-down " + moment.node())))
@@ -100,10 +100,10 @@ final class MembershipEvents {
     private static EventKind onWorker(BiFunction<Moment, NodeId, String> draw) {
         return EventKind.ifPossible(moment -> {
             Optional<NodeId> copied =
-                    moment.dice.any(moment.cluster.provisioning.copies).map(copy -> copy.name);
+                    moment.dice.any(moment.simulated().provisioning.copies).map(copy -> copy.name);
             return copied.filter(worker ->
                             moment.dice.chance(0.7) && moment.cluster.nodes().contains(worker))
-                    .or(() -> moment.node(moment.cluster::isWorker))
+                    .or(() -> moment.node(moment.simulated()::isWorker))
                     .map(worker -> draw.apply(moment, worker));
         });
     }
@@ -114,20 +114,20 @@ final class MembershipEvents {
 
     private static String failVoters(Moment moment) {
         return moment.dice.chance(0.5) && moment.configured.hasFencing()
-                ? "kill " + moment.dice.pick(moment.cluster.voters())
+                ? "kill " + moment.dice.pick(moment.simulated().voters())
                 : moment.dice.oneOf("reset ", "reset ", "power-cut ") + voters(moment);
     }
 
     /** One, or all. */
     private static String voters(Moment moment) {
         return moment.dice.chance(0.5)
-                ? moment.dice.pick(moment.cluster.voters()).value()
-                : names(moment.cluster.voters().stream());
+                ? moment.dice.pick(moment.simulated().voters()).value()
+                : names(moment.simulated().voters().stream());
     }
 
     /** Starts a copy. With one, it takes a step of the manual's remedy, or lets a real node fail. */
     private static String copy(Moment moment, NodeId worker) {
-        List<WorkerCopy> copies = moment.cluster.provisioning.copies.stream()
+        List<WorkerCopy> copies = moment.simulated().provisioning.copies.stream()
                 .filter(copy -> copy.name.equals(worker))
                 .toList();
         if (copies.stream().anyMatch(copy -> !copy.sameIdentifiers) && moment.dice.chance(0.5)) {

@@ -10,6 +10,7 @@ import org.systole.api.model.NodeId;
 import org.systole.simulator.check.Configured;
 import org.systole.simulator.check.Resource;
 import org.systole.simulator.cluster.AgentCall;
+import org.systole.simulator.cluster.ObservedCluster;
 import org.systole.simulator.cluster.Shell;
 import org.systole.simulator.cluster.SimulatedCluster;
 
@@ -17,7 +18,7 @@ import org.systole.simulator.cluster.SimulatedCluster;
 final class Moment {
     private static final long RECENT_MILLIS = 100;
 
-    final SimulatedCluster cluster;
+    final ObservedCluster cluster;
     final Dice dice;
     final Configured configured;
     private final Collection<String> recent;
@@ -31,11 +32,16 @@ final class Moment {
     }
 
     /** @param recent the words of the last steps */
-    Moment(SimulatedCluster cluster, Dice dice, Collection<String> recent) {
+    Moment(ObservedCluster cluster, Dice dice, Collection<String> recent) {
         this.recent = recent;
         this.cluster = cluster;
         this.dice = dice;
-        this.configured = new Configured(cluster.log.committed().configuration());
+        this.configured = new Configured(cluster.configuration());
+    }
+
+    /** For the kinds of event that only the simulator uses. */
+    SimulatedCluster simulated() {
+        return (SimulatedCluster) cluster;
     }
 
     /** Events meet only if they concern the same things, so half of the choices are among those named last. */
@@ -63,11 +69,11 @@ final class Moment {
     NodeId victim() {
         boolean namedANode = cluster.nodes().stream().anyMatch(node -> follows(node.value()));
         if (namedANode && dice.chance(0.25)) {
-            return node(node -> !follows(node.value()) && cluster.process(node).isPresent())
+            return node(node -> !follows(node.value()) && cluster.isRunning(node))
                     .orElseGet(this::node);
         }
         return (dice.chance(0.25)
-                        ? cluster.log.leader()
+                        ? cluster.leader()
                         : dice.chance(0.5) ? running().map(Instance::node) : Optional.<NodeId>empty())
                 .or(() -> node(node -> cluster.machine(node).power || dice.chance(0.2)))
                 .orElseGet(this::node);
@@ -75,8 +81,8 @@ final class Moment {
 
     /** Mostly a node on which an agent has just been called, such as the target of a move in progress. */
     NodeId involved() {
-        return dice.any(cluster.calls.stream()
-                        .filter(call -> call.end() >= cluster.agenda.now() - RECENT_MILLIS)
+        return dice.any(cluster.calls().stream()
+                        .filter(call -> call.end() >= cluster.now() - RECENT_MILLIS)
                         .map(AgentCall::node)
                         .toList())
                 .filter(any -> dice.chance(0.7))
@@ -127,7 +133,7 @@ final class Moment {
     NodeId target(String resource) {
         List<Resource> primitives = configured.resource(resource).orElseThrow().primitives();
         return dice.any(cluster.nodes().stream()
-                        .filter(node -> cluster.process(node).isPresent() && !follows(node.value()))
+                        .filter(node -> cluster.isRunning(node) && !follows(node.value()))
                         .filter(node -> primitives.stream()
                                 .noneMatch(primitive -> cluster.machine(node).runs(primitive.id())))
                         .toList())
@@ -147,7 +153,7 @@ final class Moment {
 
     String command(String user, String line) {
         return user + "@"
-                + node(node -> cluster.process(node).isPresent() && (!cluster.hasWorkersKey(node) || dice.chance(0.2)))
+                + node(node -> cluster.isRunning(node) && (!cluster.hasWorkersKey(node) || dice.chance(0.2)))
                         .orElseGet(this::node)
                 + "$ " + line;
     }
@@ -166,7 +172,10 @@ final class Moment {
             // As in a script whose variable for the reason is empty.
             return command(line + dice.maybe(0.5, " --reason") + " --dry-run");
         }
-        if (line.startsWith("systole") && !line.matches(".* (--|<<<|>) .*") && dice.chance(0.1)) {
+        if (line.startsWith("systole")
+                && !line.matches(".* (--|<<<|>) .*")
+                && !cluster.setup().isReal()
+                && dice.chance(0.1)) {
             return command(line + " " + Shell.FRESH_TOKEN);
         }
         return command(

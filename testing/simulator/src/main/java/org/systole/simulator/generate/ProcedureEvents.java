@@ -56,7 +56,7 @@ final class ProcedureEvents {
         if (moment.follows("hang-checks") || moment.follows("remove-program") || moment.dice.chance(0.1)) {
             return Optional.empty();
         }
-        if (moment.cluster.agenda.now() - moment.cluster.lastActivity() < 500 && !moment.follows("reboot")) {
+        if (moment.cluster.now() - moment.simulated().lastActivity() < 500 && !moment.follows("reboot")) {
             return Optional.of("wait 2");
         }
         return FaultEvents.repair(moment)
@@ -76,7 +76,7 @@ final class ProcedureEvents {
     private static Optional<String> acknowledgement(Moment moment) {
         List<String> acknowledged =
                 List.of(moment.configured.option("acknowledged-problems", "").split("[ @]", -1));
-        List<String> problems = moment.cluster.processes().stream()
+        List<String> problems = moment.simulated().processes().stream()
                 .limit(1)
                 .flatMap(process -> process.access().snapshot().status().health().problems().stream())
                 .filter(problem -> problem.code().canBeAcknowledged())

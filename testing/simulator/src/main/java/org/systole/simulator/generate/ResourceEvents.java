@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.simulator.check.Configured;
 import org.systole.simulator.check.Resource;
@@ -78,13 +79,19 @@ final class ResourceEvents {
     }
 
     static List<EventKind> edits() {
-        return List.of(
+        Stream<EventKind> ofServices = Stream.of(
                 EventKind.ifPossible(moment -> moment.primitive()
                         .map(id -> moment.change("systole resource update " + id + " "
                                 + moment.dice.oneOf("size=", "colour=") + moment.dice.between(1, 9)))),
                 EventKind.of(moment -> moment.change("systole resource create n" + moment.dice.between(1, 3) + " "
                         + SimulatedAgent.SERVICE + " op monitor interval=4s")),
-                onResource((moment, id) -> "systole resource delete " + id + moment.dice.maybe(0.7, " --force")),
+                onResource((moment, id) -> "systole resource delete " + id + moment.dice.maybe(0.7, " --force")));
+        return Stream.concat(ofServices, placements().stream()).toList();
+    }
+
+    /** The edits that suit any agent. */
+    static List<EventKind> placements() {
+        return List.of(
                 onTop((moment, id) -> "systole resource meta " + id + " "
                         + moment.dice.oneOf(
                                 "resource-stickiness=0",

@@ -72,7 +72,7 @@ final class SecretEvents {
     /** A new resource, mostly with the name of a deleted one whose secret is retained. */
     private static String recreate(Moment moment) {
         String id = moment.dice
-                .any(moment.cluster.log.committed().secrets().all().keySet().stream()
+                .any(moment.simulated().log.committed().secrets().all().keySet().stream()
                         .map(Object::toString)
                         .filter(name -> name.matches("[rn]\\d+b*")
                                 && moment.configured.resource(name).isEmpty())

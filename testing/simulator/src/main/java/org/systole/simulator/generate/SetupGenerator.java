@@ -9,6 +9,24 @@ import org.systole.simulator.cluster.Setup;
 final class SetupGenerator {
     private SetupGenerator() {}
 
+    /** Two nodes and workers need more than watchdogs. */
+    static Setup drawReal(long seed, Dice dice) {
+        SortedMap<String, String> settings = new TreeMap<>();
+        int voters = dice.pick(List.of(2, 3, 3, 3, 5));
+        settings.put("voters", String.valueOf(voters));
+        if (voters == 3 && dice.chance(0.15)) {
+            settings.put("workers", "4");
+        }
+        boolean mayUseWatchdogs = voters > 2 && !settings.containsKey("workers");
+        settings.put("real", dice.oneOf("power", "power", "sbd", mayUseWatchdogs ? "watchdog" : "power"));
+        settings.put(
+                "network", dice.oneOf("mcast", "ucast") + dice.maybe(0.5, "-redundant") + dice.maybe(0.5, "-ipv6"));
+        if (dice.chance(0.6)) {
+            settings.put("deadtime-ms", settings.get("real").equals("power") ? dice.oneOf("6000", "10000") : "6000");
+        }
+        return new Setup(seed, settings);
+    }
+
     static Setup draw(long seed, Dice dice) {
         SortedMap<String, String> settings = new TreeMap<>();
         int voters = dice.pick(List.of(1, 2, 2, 2, 2, 3, 3, 3, 3, 3, 3, 4, 5));

@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.systole.simulator.cluster.ObservedCluster;
 import org.systole.simulator.cluster.Setup;
-import org.systole.simulator.cluster.SimulatedCluster;
 import org.systole.simulator.story.Script;
+import org.systole.simulator.story.Step;
+import org.systole.simulator.story.Story;
 import org.systole.simulator.story.Timing;
 
 /**
@@ -81,6 +83,28 @@ public final class StoryGenerator implements Script {
         } else {
             chooseFromAll();
         }
+    }
+
+    /** A third of these stories have no commands and no resources of their own, so the status must become HEALTHY. */
+    private StoryGenerator(Setup setup, Dice root) {
+        this.setup = setup;
+        this.dice = root.split();
+        this.idleShare = dice.pick(List.of(0.3, 0.5, 0.8));
+        this.repairShare = dice.pick(List.of(0.3, 0.5));
+        boolean onlyFaults = dice.chance(0.3);
+        this.followUpShare = onlyFaults ? 0 : dice.pick(List.of(0.1, 0.4));
+        RealEvents.faults().forEach(this::choose);
+        if (!onlyFaults) {
+            configuration.addAll(new ConfigurationGenerator(setup, root.split()).draw());
+            List.of(ResourceEvents.moves(), ResourceEvents.repairs(), HOLDS, RealEvents.edits(), RealEvents.edits())
+                    .forEach(this::choose);
+        }
+    }
+
+    /** A story for real nodes, which have the four servers of {@code cib-pvfs2.xml} and the resource {@code flag}. */
+    public static StoryGenerator forRealNodes(long seed) {
+        Dice root = new Dice(seed);
+        return new StoryGenerator(SetupGenerator.drawReal(seed, root.split()), root);
     }
 
     private void chooseFromAll() {
@@ -186,32 +210,41 @@ public final class StoryGenerator implements Script {
     }
 
     @Override
-    public String nextEvent(SimulatedCluster cluster) {
+    public String nextEvent(ObservedCluster cluster) {
         Moment moment = new Moment(
                 cluster, dice, List.of(previous.replaceFirst("^\\S+\\$ ", "").split(" ", -1)));
         isRoutine = false;
-        hasLeader = cluster.log.leader().isPresent();
+        hasLeader = cluster.leader().isPresent();
         Optional<String> next = sequence.filter(any -> dice.chance(0.65))
                 .flatMap(kind -> kind.draw().apply(moment));
         if (next.isEmpty()) {
             sequence = Optional.empty();
-            next = reaction(moment);
+            next = reaction(moment).filter(this::isPlayable);
         }
         for (int tries = 0; next.isEmpty(); tries++) {
-            EventKind kind = dice.pick(tries < 10 ? kinds : ALL);
-            next = kind.draw().apply(moment);
+            EventKind kind = dice.pick(tries < 10 ? kinds : setup.isReal() ? FaultEvents.ofNodes() : ALL);
+            next = kind.draw().apply(moment).filter(this::isPlayable);
             sequence = Optional.of(kind).filter(EventKind::continues);
         }
         previous = next.get();
         return previous;
     }
 
+    /** Real nodes lack some of the simulator's faults. */
+    private boolean isPlayable(String text) {
+        return !setup.isReal()
+                || Story.refusal(setup, new Step(Timing.IDLE, text)).isEmpty();
+    }
+
+    private Optional<String> interference(Moment moment) {
+        boolean requested = moment.simulated().log.committed().fencing().demands().values().stream()
+                .anyMatch(demand -> !demand.byCluster() && !demand.how().isEmpty());
+        return sometimes(requested && interferences < 2 ? 0.8 : 0.2, () -> FencingGenerator.interference(moment));
+    }
+
     /** Repairs and releases keep the cluster in states in which something can still go wrong. */
     private Optional<String> reaction(Moment moment) {
-        boolean requested = moment.cluster.log.committed().fencing().demands().values().stream()
-                .anyMatch(demand -> !demand.byCluster() && !demand.how().isEmpty());
-        Optional<String> event =
-                sometimes(requested && interferences < 2 ? 0.8 : 0.2, () -> FencingGenerator.interference(moment));
+        Optional<String> event = setup.isReal() ? Optional.empty() : interference(moment);
         interferences = event.isPresent() ? interferences + 1 : 0;
         if (event.isEmpty() && hasLeader) {
             event = sometimes(followUpShare, () -> FollowUps.after(previous, moment));
@@ -223,8 +256,9 @@ public final class StoryGenerator implements Script {
         // Most of them come at rest, so that the checks have seen the state that they end.
         double haste = comesAtRest ? 1.6 : 0.6;
         double repairs = !hasLeader ? 0.6 : previous.matches(ARMS_A_FAULT) ? 0 : haste * repairShare;
+        double deviceRepairs = setup.isReal() ? 0 : hasLeader ? haste * 0.25 : 0.6;
         return event.or(() -> sometimes(repairs, () -> FaultEvents.repair(moment)))
-                .or(() -> sometimes(hasLeader ? haste * 0.25 : 0.6, () -> FencingGenerator.repair(moment)))
+                .or(() -> sometimes(deviceRepairs, () -> FencingGenerator.repair(moment)))
                 .or(() -> sometimes(0.3, () -> ResourceEvents.release(moment)))
                 .or(() -> sometimes(comesAtRest ? 0.6 : 0.05, () -> FollowUps.manageAgain(moment)))
                 .or(() -> sometimes(0.2, () -> ResourceEvents.ticket(moment)));

@@ -85,6 +85,10 @@ public final class Search {
                     "search: cannot read the story " + file + ": " + (e instanceof IOException ? e : e.getMessage()));
             return USAGE;
         }
+        if (story.setup().isReal()) {
+            err.println("search: the story " + file + " is for real nodes; use --real --replay");
+            return USAGE;
+        }
         Run.Outcome outcome = Run.of(story, Optional.of(out::println));
         out.println(outcome.story().steps().size() + " situations, "
                 + outcome.violations().size() + " violations");

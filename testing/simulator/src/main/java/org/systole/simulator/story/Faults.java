@@ -21,6 +21,39 @@ import org.systole.simulator.cluster.SimulatedCluster;
 public final class Faults {
     private static final SortedMap<String, Fault> BY_NAME = new TreeMap<>();
 
+    /** The usages of the faults of real nodes. One without a duration lasts until its first node is repaired. */
+    private static final List<String> ON_REAL_NODES = List.of(
+            "wait SECONDS",
+            "power-cut NODE...",
+            "reset NODE...",
+            "kill NODE",
+            "shut-down NODE...",
+            "pause NODE MILLISECONDS",
+            "isolate NODE...",
+            "set-clock NODE CLOCK-SECONDS",
+            "repair NODE...",
+            "crash NODE RESOURCE 1",
+            "remove-program NODE RESOURCE",
+            "hang NODE RESOURCE",
+            "no-threads NODE MILLISECONDS",
+            "thread-death NODE",
+            "restore NODE MILLISECONDS",
+            "disk-hang NODE",
+            "disk-stall NODE MILLISECONDS",
+            "full-disk NODE NODE",
+            "large-changes NODE",
+            "packet-loss NODE",
+            "large-packet-loss NODE",
+            "degraded-network NODE NODE",
+            "link NODE NODE",
+            "one-way-link NODE NODE",
+            "flapping-link NODE NODE",
+            "bridge NODE NODE",
+            "ring NODE",
+            "escape-sequence NODE flag",
+            "missing-agent NODE flag",
+            "update-plug-in NODE...");
+
     /**
      * @param usage the name, and then a word for each argument; the last may end with three dots. The word decides what
      *     {@link #accepts} allows, and may list alternatives as in {@code worker|NODE}.
@@ -183,20 +216,24 @@ public final class Faults {
 
     /** @throws IllegalArgumentException if there is no such fault, or its arguments are wrong */
     static void require(Setup setup, List<String> words) {
-        Fault fault = BY_NAME.get(words.get(0));
-        if (fault == null) {
+        List<String> usages = setup.isReal()
+                ? ON_REAL_NODES
+                : BY_NAME.values().stream().map(Fault::usage).toList();
+        List<String> names = usages.stream().map(usage -> usage.split(" ", 2)[0]).toList();
+        if (!names.contains(words.get(0))) {
             throw new IllegalArgumentException("'" + words.get(0) + "' is neither a command, as in 'root@node1$ systole"
-                    + " status', nor one of the faults " + String.join(", ", BY_NAME.keySet()));
+                    + " status', nor one of the faults " + String.join(", ", names));
         }
-        List<String> usage = List.of(fault.usage().replace("...", "").split(" ", -1));
-        if (fault.usage().endsWith("...") ? words.size() < usage.size() : words.size() != usage.size()) {
-            throw new IllegalArgumentException("expected '" + fault.usage() + "'");
+        String form = usages.get(names.indexOf(words.get(0)));
+        List<String> usage = List.of(form.replace("...", "").split(" ", -1));
+        if (form.endsWith("...") ? words.size() < usage.size() : words.size() != usage.size()) {
+            throw new IllegalArgumentException("expected '" + form + "'");
         }
         for (int index = 1; index < words.size(); index++) {
             String word = words.get(index);
             String wanted = usage.get(Math.min(index, usage.size() - 1));
             if (Stream.of(wanted.split("\\|", -1)).noneMatch(choice -> accepts(setup, choice, word))) {
-                throw new IllegalArgumentException("'" + word + "' is not valid for " + wanted + " in '" + fault.usage()
+                throw new IllegalArgumentException("'" + word + "' is not valid for " + wanted + " in '" + form
                         + "'" + (wanted.contains("NODE") ? "; the setup has " + setup.machines() : ""));
             }
         }

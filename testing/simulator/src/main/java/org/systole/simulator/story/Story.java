@@ -8,8 +8,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.systole.simulator.cluster.ObservedCluster;
 import org.systole.simulator.cluster.Setup;
-import org.systole.simulator.cluster.SimulatedCluster;
 
 /**
  * A cluster and what happens to it. The same story always takes the same course.
@@ -71,7 +71,8 @@ public record Story(Setup setup, List<String> configuration, List<Step> steps) {
         return steps.stream().allMatch(step -> refusal(setup, step).isEmpty());
     }
 
-    private static Optional<String> refusal(Setup setup, Step step) {
+    /** Why the step cannot be played with this setup. */
+    public static Optional<String> refusal(Setup setup, Step step) {
         try {
             Optional<CommandLine> command = step.command();
             if (command.isEmpty()) {
@@ -100,7 +101,7 @@ public record Story(Setup setup, List<String> configuration, List<Step> steps) {
             }
 
             @Override
-            public String nextEvent(SimulatedCluster cluster) {
+            public String nextEvent(ObservedCluster cluster) {
                 return next.text();
             }
         };

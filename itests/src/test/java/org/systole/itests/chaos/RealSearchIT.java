@@ -1,0 +1,28 @@
+package org.systole.itests.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The beginning of one story of {@code benchmarks/search --real}. */
+@Tag("cluster")
+@Tag("soak")
+@Timeout(value = 30, unit = TimeUnit.MINUTES)
+class RealSearchIT {
+    private static final long SEED = Long.getLong("faults.seed", 1);
+    private static final int STEPS = Integer.getInteger("search.steps", 15);
+
+    @Test
+    void nothingIsViolated() throws Exception {
+        AtomicInteger steps = new AtomicInteger();
+
+        RealSearch.Outcome outcome = RealSearch.play(SEED, () -> steps.incrementAndGet() <= STEPS);
+
+        assertThat(outcome.violations()).as(outcome::toString).isEmpty();
+        assertThat(outcome.story().steps()).hasSizeGreaterThanOrEqualTo(STEPS);
+    }
+}
