@@ -18,7 +18,7 @@ import org.systole.testbed.Programs;
 
 /** Reads which addresses, mounts and daemons a machine has. Nothing comes from the cluster. */
 final class Kernel {
-    private static final Pattern ADDRESS = Pattern.compile("inet (\\S+\\.1\\d\\d)/(\\d+) .* eth0(?::(\\S+))?\\\\");
+    private static final Pattern ADDRESS = Pattern.compile("inet (\\S+\\.1\\d\\d)/(\\d+) .* eth0:?(\\S*)\\\\");
 
     private final Bed bed;
 
@@ -79,7 +79,7 @@ final class Kernel {
                     .results()
                     .map(match -> new Item(
                             "address " + match.group(1).replaceFirst(".*\\.", ""),
-                            Map.of("cidr_netmask", match.group(2), "iflabel", match.group(3) == null ? "" : match.group(3)),
+                            Map.of("cidr_netmask", match.group(2), "iflabel", match.group(3)),
                             ""))
                     .toList();
             addresses.put(node, Map.entry(table, found));

@@ -85,14 +85,14 @@ final class RealRun implements AutoCloseable {
         this.random = new Random(setup.seed());
     }
 
-    /** Starts the nodes, and returns when they are healthy. */
+    /** Starts the nodes, and returns when they are healthy. The name is that of the directory for the logs. */
     static RealRun start(String name, Setup setup, List<String> configuration, Consumer<String> trace)
             throws IOException {
         ChaosCluster cluster = ChaosCluster.start(name, ChaosSettings.of(setup));
         try {
             cluster.awaitHealthy();
             return new RealRun(setup, configuration, cluster, trace);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | AssertionError e) {
             cluster.close();
             throw e;
         }
@@ -247,7 +247,8 @@ final class RealRun implements AutoCloseable {
             recovered |= unmet.isEmpty() && world.now() >= notBefore;
             if (unmet.isEmpty() && world.now() >= Math.max(notBefore, quietAt())) {
                 unmet = owes ? realChecks.unhealthy().or(this::busy) : Optional.empty();
-                if (unmet.isEmpty() && ((owes && facts.isMembershipSettled()) || waited.toMillis() > UNSETTLED_MILLIS)) {
+                boolean complete = owes && facts.isMembershipSettled();
+                if (unmet.isEmpty() && (complete || waited.toMillis() > UNSETTLED_MILLIS)) {
                     endEpisode();
                     return;
                 }

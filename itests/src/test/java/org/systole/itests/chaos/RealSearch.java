@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import org.awaitility.core.ConditionTimeoutException;
 import org.systole.simulator.cluster.Violation;
 import org.systole.simulator.generate.StoryGenerator;
 import org.systole.simulator.story.Story;
+import org.systole.testbed.BedException;
 
 /** The program behind {@code benchmarks/search --real}, which describes its arguments. */
 public final class RealSearch {
@@ -31,7 +33,12 @@ public final class RealSearch {
     }
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        System.exit(run(List.of(arguments)));
+        try {
+            System.exit(run(List.of(arguments)));
+        } catch (BedException | ConditionTimeoutException e) {
+            System.err.println("search: the cluster has not started: " + e.getMessage());
+            System.exit(2);
+        }
     }
 
     private static int run(List<String> arguments) throws IOException, InterruptedException {
@@ -40,7 +47,7 @@ public final class RealSearch {
         }
         String line = String.join(" ", arguments);
         if (!line.matches("\\d{1,5}(\\.\\d{1,3})?( \\d{1,17})?")) {
-            System.err.println("search: after --real, expected MINUTES [SEED] or --replay FILE, but got '" + line + "'");
+            System.err.println("search: expected --real MINUTES [SEED] or --real --replay FILE, not '" + line + "'");
             return USAGE;
         }
         return search(

@@ -18,7 +18,8 @@ final class Circumstances {
                         Observation.Kind.DEMOTED)
                 .anyMatch(seen -> facts.episode().configurations.stream()
                         .flatMap(configured -> configured.resource(seen.resource()).stream())
-                        .anyMatch(resource -> resource.agent().matches(SimulatedAgent.STATEFUL + "|" + SimulatedAgent.PING)));
+                        .map(Resource::agent)
+                        .anyMatch(agent -> agent.matches(SimulatedAgent.STATEFUL + "|" + SimulatedAgent.PING)));
         if (facts.members().isEmpty()) {
             return "/quorum";
         }

@@ -10,7 +10,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
-import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.simulator.check.ObservedFacts;
 import org.systole.simulator.check.Resource;
@@ -57,7 +56,7 @@ final class RealEvents {
     }
 
     private static String cutMajority(Moment moment) {
-        List<NodeId> voters = new ArrayList<>(moment.simulated().setup().founders());
+        List<NodeId> voters = new ArrayList<>(moment.cluster.setup().founders());
         for (int spared = (voters.size() - 1) / 2; spared > 0; spared--) {
             voters.remove(moment.dice.pick(voters));
         }
@@ -81,16 +80,16 @@ final class RealEvents {
 
     private static EventKind withVoters(int least, Function<Moment, String> draw) {
         return EventKind.ifPossible(moment -> Optional.of(moment)
-                .filter(any -> moment.simulated().setup().founders().size() >= least)
+                .filter(any -> moment.cluster.setup().founders().size() >= least)
                 .map(draw));
     }
 
     private static NodeId voter(Moment moment) {
-        return moment.node(moment.simulated().setup().founders()::contains).orElseThrow();
+        return moment.node(moment.cluster.setup().founders()::contains).orElseThrow();
     }
 
     private static String andAVoter(Moment moment, NodeId node) {
-        List<NodeId> others = new ArrayList<>(moment.simulated().setup().founders());
+        List<NodeId> others = new ArrayList<>(moment.cluster.setup().founders());
         others.remove(node);
         return node + " " + moment.dice.pick(others);
     }
@@ -169,7 +168,8 @@ final class RealEvents {
             return update(resource, "ip=" + NETWORK + (host < 160 ? host + 40 : host - 40));
         }
         return Optional.ofNullable(values.get("directory"))
-                .flatMap(old -> update(resource, "directory=" + (old.endsWith("_") ? old.replace("_", "") : old + "_")));
+                .map(old -> old.endsWith("_") ? old.replace("_", "") : old + "_")
+                .flatMap(directory -> update(resource, "directory=" + directory));
     }
 
     private static Optional<String> mistypeOrCorrect(Moment moment, Resource resource) {
@@ -192,9 +192,9 @@ final class RealEvents {
 
     /** The constraints on it make the command fail, which must change nothing. */
     private static Optional<String> rename(Moment moment, Resource resource) {
-        Element resources = moment.configured.xml().childOrEmpty("resources");
+        String resources = Xml.compact(moment.configured.xml().childOrEmpty("resources"));
         return Optional.of("cibadmin --replace --scope resources --xml-text '"
-                + Xml.compact(resources).strip().replace(" id=\"" + resource.id() + "\"", " id=\"" + resource.id() + "v\"")
+                + resources.strip().replace(" id=\"" + resource.id() + "\"", " id=\"" + resource.id() + "v\"")
                 + "'");
     }
 
@@ -219,6 +219,6 @@ final class RealEvents {
                     .map(old -> moment.change("systole resource delete " + old + moment.dice.maybe(0.7, " --force")));
         }
         return Optional.of(moment.change("systole resource create " + id + " "
-                + agent(moment.simulated().setup(), id, false) + " op monitor interval=4s"));
+                + agent(moment.cluster.setup(), id, false) + " op monitor interval=4s"));
     }
 }
