@@ -151,9 +151,7 @@ final class RealCluster implements ObservedCluster {
         }
         if (!configuration().equals(configured.xml())) {
             configured = new Configured(configuration());
-            configured.primitives().stream()
-                    .filter(RealCluster::isService)
-                    .forEach(primitive -> owners.put(Kernel.nameOf(primitive), primitive.id()));
+            configured.primitives().forEach(primitive -> owners.put(Kernel.nameOf(primitive), primitive.id()));
             configurationObservers.forEach(observer -> observer.accept(configured.xml()));
         }
         for (Element failure : status.childOrEmpty("failures").children()) {
@@ -162,10 +160,6 @@ final class RealCluster implements ObservedCluster {
                 record(Kind.FAILED, new NodeId(failure.attribute("node", "")), id, failure.attribute("task", ""));
             }
         }
-    }
-
-    private static boolean isService(Resource primitive) {
-        return !primitive.agent().equals("ocf:pacemaker:remote");
     }
 
     private void updateServices(Machine machine, List<Runnable> starts) {
@@ -305,9 +299,14 @@ final class RealCluster implements ObservedCluster {
                 .findFirst();
     }
 
+    /** The primitives that declare workers are no services, and are left out. */
     @Override
     public Element configuration() {
-        return cib.childOrEmpty("configuration");
+        Element whole = cib.childOrEmpty("configuration");
+        Element resources = whole.childOrEmpty("resources");
+        return whole.replacing(resources.withChildren(resources.children().stream()
+                .filter(resource -> !resource.attribute("type", "").equals("remote"))
+                .toList()));
     }
 
     @Override

@@ -192,6 +192,9 @@ final class RealEvents {
 
     /** The constraints on it make the command fail, which must change nothing. */
     private static Optional<String> rename(Moment moment, Resource resource) {
+        if (!moment.cluster.setup().workers().isEmpty()) {
+            return Optional.empty(); // the replacement would lack the workers' declarations
+        }
         String resources = Xml.compact(moment.configured.xml().childOrEmpty("resources"));
         return Optional.of("cibadmin --replace --scope resources --xml-text '"
                 + resources.strip().replace(" id=\"" + resource.id() + "\"", " id=\"" + resource.id() + "v\"")
