@@ -26,6 +26,7 @@ import org.systole.simulator.story.Step;
 import org.systole.simulator.story.Story;
 import org.systole.simulator.story.Timing;
 import org.systole.testbed.Programs;
+import org.systole.testbed.story.StoryCluster;
 
 /** Plays one story on real nodes, under the load of clients. It ends at the first violation. */
 final class RealRun implements AutoCloseable {
@@ -62,6 +63,10 @@ final class RealRun implements AutoCloseable {
 
     private long stepEnded;
     private long notBefore;
+    private long waitingSince;
+
+    /** Whether the services have been as they should since the last step. Nodes may take longer to rejoin. */
+    private boolean recovered;
 
     private record Running(Step step, Future<?> task, List<Programs.Ended> result) {}
 
@@ -108,7 +113,7 @@ final class RealRun implements AutoCloseable {
                 take(new Step(next.get(), script.nextEvent(world)));
             }
             finish();
-        } catch (ExecutionException | RuntimeException | AssertionError e) {
+        } catch (RuntimeException | AssertionError e) {
             world.report("exception/" + e.getClass().getSimpleName(), e + " at " + List.of(e.getStackTrace()));
         }
         if (hasFailed()) {
@@ -126,7 +131,7 @@ final class RealRun implements AutoCloseable {
         return !world.violations().isEmpty();
     }
 
-    private void begin() throws IOException, InterruptedException, ExecutionException {
+    private void begin() throws IOException, InterruptedException {
         for (String node : cluster.bed().nodes()) {
             cluster.disks().snapshot(node);
         }
@@ -144,7 +149,7 @@ final class RealRun implements AutoCloseable {
         settle(() -> false);
     }
 
-    private boolean awaitMoment(Timing timing) throws IOException, InterruptedException, ExecutionException {
+    private boolean awaitMoment(Timing timing) throws IOException, InterruptedException {
         long since = stepEnded;
         if (timing.trigger() != Timing.Trigger.THEN && !played.isEmpty()) {
             settle(() -> facts.episode().observations.stream()
@@ -156,14 +161,7 @@ final class RealRun implements AutoCloseable {
         return !hasFailed();
     }
 
-    private void pause(long millis) throws IOException, InterruptedException, ExecutionException {
-        for (long end = world.now() + millis; world.now() < end && !hasFailed(); ) {
-            Thread.sleep(Math.clamp(end - world.now(), 0, POLL.toMillis()));
-            look();
-        }
-    }
-
-    private void take(Step step) throws IOException, InterruptedException, ExecutionException {
+    private void take(Step step) throws IOException, InterruptedException {
         world.trace("==== " + step);
         played.add(step);
         checks.forEach(check -> check.beforeStep(step));
@@ -229,39 +227,61 @@ final class RealRun implements AutoCloseable {
         }
     }
 
+    /** Keeps looking until the condition holds, a check fails, or the time is over. */
+    private void watch(Duration limit, BooleanSupplier condition) throws InterruptedException {
+        StoryCluster.await(limit, limit.compareTo(POLL) < 0 ? limit : POLL, () -> {
+            try {
+                look();
+            } catch (IOException | InterruptedException | ExecutionException e) {
+                throw new IllegalStateException(e);
+            }
+            return hasFailed() || condition.getAsBoolean();
+        });
+    }
+
+    private void pause(long millis) throws InterruptedException {
+        if (millis > 0) {
+            watch(Duration.ofMillis(millis), () -> false);
+        }
+    }
+
     /** Waits until the cluster is at rest and the checks have passed, unless the next step is due before. */
-    private void settle(BooleanSupplier due) throws IOException, InterruptedException, ExecutionException {
-        boolean recovered = false;
-        long since = world.now();
-        for (look(); !hasFailed() && !due.getAsBoolean(); pause(POLL.toMillis())) {
-            if (!commands.isEmpty() || world.faults.any(fault -> fault.length().isPresent())) {
-                since = world.now();
-                continue;
-            }
-            Duration waited = Duration.ofMillis(world.now() - since);
-            boolean owes = world.faults.leaveQuorum();
-            Optional<Violation> unmet = checks.stream()
-                    .flatMap(check -> check.unmet().stream())
-                    .findFirst()
-                    .filter(_ -> owes);
-            recovered |= unmet.isEmpty() && world.now() >= notBefore;
-            if (unmet.isEmpty() && world.now() >= Math.max(notBefore, quietAt())) {
-                unmet = owes ? realChecks.unhealthy().or(this::busy) : Optional.empty();
-                boolean complete = owes && facts.isMembershipSettled();
-                if (unmet.isEmpty() && (complete || waited.toMillis() > UNSETTLED_MILLIS)) {
-                    endEpisode();
-                    return;
-                }
-            }
-            if (waited.compareTo(recovered ? LIMIT : realChecks.recoveryLimit().orElse(LIMIT)) > 0) {
-                if (isHeldByTheBreaker()) {
-                    endEpisode();
-                    return;
-                }
-                Violation last = unmet.orElse(new Violation("never-settles", "the cluster keeps acting"));
-                world.report(last.kind(), last.text() + ", " + waited.toSeconds() + " s after the last step");
+    private void settle(BooleanSupplier due) throws IOException, InterruptedException {
+        recovered = false;
+        waitingSince = world.now();
+        watch(Duration.ofDays(1), () -> due.getAsBoolean() || isOver());
+        if (!hasFailed() && !due.getAsBoolean()) {
+            endEpisode();
+        }
+    }
+
+    /** Whether the episode has ended, or has reached its limit. */
+    private boolean isOver() {
+        if (!commands.isEmpty() || world.faults.any(fault -> fault.length().isPresent())) {
+            waitingSince = world.now();
+            return false;
+        }
+        Duration waited = Duration.ofMillis(world.now() - waitingSince);
+        boolean owes = world.faults.leaveQuorum();
+        Optional<Violation> unmet = checks.stream()
+                .flatMap(check -> check.unmet().stream())
+                .findFirst()
+                .filter(_ -> owes);
+        recovered |= unmet.isEmpty() && world.now() >= notBefore;
+        if (unmet.isEmpty() && world.now() >= Math.max(notBefore, quietAt())) {
+            unmet = owes ? realChecks.unhealthy().or(this::busy) : Optional.empty();
+            if (unmet.isEmpty() && ((owes && facts.isMembershipSettled()) || waited.toMillis() > UNSETTLED_MILLIS)) {
+                return true;
             }
         }
+        if (waited.compareTo(recovered ? LIMIT : realChecks.recoveryLimit().orElse(LIMIT)) <= 0) {
+            return false;
+        }
+        if (!isHeldByTheBreaker()) {
+            Violation last = unmet.orElse(new Violation("never-settles", "the cluster keeps acting"));
+            world.report(last.kind(), last.text() + ", " + waited.toSeconds() + " s after the last step");
+        }
+        return true;
     }
 
     private long quietAt() {
@@ -296,7 +316,7 @@ final class RealRun implements AutoCloseable {
         world.trace("at rest");
     }
 
-    private void finish() throws IOException, InterruptedException, ExecutionException {
+    private void finish() throws IOException, InterruptedException {
         settle(() -> false);
         List<String> damaged = world.nodes().stream()
                 .filter(world::isDamaged)
