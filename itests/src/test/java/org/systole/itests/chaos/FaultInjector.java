@@ -55,7 +55,9 @@ final class FaultInjector {
     /** @param words as {@code story.Faults} accepts them, except for {@code wait} */
     void inject(List<String> words) throws IOException {
         String name = words.get(0);
-        if (name.matches("repair|update-plug-in|power-cut|reset|shut-down|isolate")) {
+        if (name.equals("update-plug-in")) {
+            cluster.flag().update();
+        } else if (name.matches("repair|power-cut|reset|shut-down|isolate")) {
             for (String node : words.stream().skip(1).distinct().toList()) {
                 inject(name, new NodeId(node), "");
             }
@@ -72,7 +74,6 @@ final class FaultInjector {
                     world.faults.repair(node);
                     world.machine(node).faults.clear();
                 }
-                case "update-plug-in" -> cluster.flag().update(node.value());
                 case "crash", "hang", "escape-sequence" -> breakService(name, node, argument);
                 default -> begin(name, node, argument);
             }

@@ -38,11 +38,13 @@ final class FlagResource {
         Files.move(Files.copy(jar, target.resolveSibling(".flag.jar")), target, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Replaces the plug-in with a newer version, unless it is not deployed. */
-    void update(String node) throws IOException {
-        if (Files.exists(bed.inside(node, DEPLOYED))) {
-            jar = new PlugInBuilder(bed.directory().resolve("flag")).flag("1.0." + ++updates);
-            deploy(node);
+    /** Replaces the plug-in with a newer version wherever it is deployed. */
+    void update() throws IOException {
+        jar = new PlugInBuilder(bed.directory().resolve("flag")).flag("1.0." + ++updates);
+        for (String node : bed.nodes()) {
+            if (Files.exists(bed.inside(node, DEPLOYED))) {
+                deploy(node);
+            }
         }
     }
 

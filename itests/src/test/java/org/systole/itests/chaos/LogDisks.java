@@ -104,9 +104,10 @@ final class LogDisks implements NodeMachine.Hooks, AutoCloseable {
         }
     }
 
-    /** Replaces the state of a node on which Systole does not run. */
+    /** Replaces the state of a node on which Systole does not run. Its log files stay for the search. */
     private void restore(String node) {
-        run(node, "find %1$s -mindepth 1 ! -path %2$s -delete && cp -a %3$s/. %1$s".formatted(STATE, LOG, SNAPSHOT));
+        String clear = "find %1$s -mindepth 1 ! -path %2$s ! -path %1$s/log ! -path '%1$s/log/*' -delete";
+        run(node, clear.formatted(STATE, LOG) + " && rm -rf %1$s/log && cp -a %1$s/. %2$s".formatted(SNAPSHOT, STATE));
     }
 
     private void run(String node, String script) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("soak")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class RealSearchIT {
-    private static final long SEED = Long.getLong("faults.seed", 1);
+    private static final long SEED = Long.getLong("faults.seed", 14);
     private static final int STEPS = Integer.getInteger("search.steps", 15);
 
     @Test

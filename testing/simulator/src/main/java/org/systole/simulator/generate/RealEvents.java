@@ -103,8 +103,7 @@ final class RealEvents {
                         .times(2),
                 onInstance("flag", true, (moment, instance) -> "escape-sequence " + instance),
                 onInstance("flag", false, (moment, instance) -> "missing-agent " + instance),
-                EventKind.of(moment -> "update-plug-in " + moment.victim() + " " + moment.node())
-                        .times(2));
+                EventKind.of(moment -> "update-plug-in").times(2));
     }
 
     /** @param running false for a node that stands by for the resource */

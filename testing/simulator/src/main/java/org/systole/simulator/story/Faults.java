@@ -52,7 +52,7 @@ public final class Faults {
             "ring NODE",
             "escape-sequence NODE flag",
             "missing-agent NODE flag",
-            "update-plug-in NODE...");
+            "update-plug-in");
 
     /**
      * @param usage the name, and then a word for each argument; the last may end with three dots. The word decides what
