@@ -10,10 +10,9 @@ import org.junit.jupiter.api.Timeout;
 
 /** The beginning of one story of {@code benchmarks/search --real}. */
 @Tag("cluster")
-@Tag("soak")
-@Timeout(value = 30, unit = TimeUnit.MINUTES)
+@Timeout(value = 15, unit = TimeUnit.MINUTES)
 class RealSearchIT {
-    private static final long SEED = Long.getLong("faults.seed", 14);
+    private static final long SEED = Long.getLong("search.seed", 14);
     private static final int STEPS = Integer.getInteger("search.steps", 15);
 
     @Test
