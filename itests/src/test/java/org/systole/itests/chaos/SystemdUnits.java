@@ -21,9 +21,10 @@ final class SystemdUnits {
         Files.writeString(
                 bed.inside(node, "/var/lib/systole/agent-ocf.conf"),
                 "systemd_units = " + UNITS + "\nsystemd_runtime = " + UNITS + "\n");
+        // nsenter would stop itself when the machine is paused, and never continue. So timeout forks in its place.
+        String enter = "nsenter -t " + pid1 + " -m -u -i -n -p --no-fork -- timeout --foreground 0";
         try {
-            bed.adopt(PrivateSystemd.start(
-                    List.of(("nsenter -t " + pid1 + " -m -u -i -n -p --").split(" ")), "/run", UNITS));
+            bed.adopt(PrivateSystemd.start(List.of(enter.split(" ")), "/run", UNITS));
         } catch (IOException e) {
             // A fencing during the boot explains this.
             throw new BedException("systemd on " + node + ": " + e.getMessage(), e);
