@@ -89,9 +89,7 @@ record CommandRoutes(
     private void test(String id, String device) {
         CommandForm drill = CommandForm.of("fencing", "drill", device);
         actions.start(
-                owner,
-                new Actions.Label(id, "Test " + device, drill.shown(), device),
-                () -> drill.run(this::run));
+                owner, new Actions.Label(id, "Test " + device, drill.shown(), device), () -> drill.run(this::run));
     }
 
     /**

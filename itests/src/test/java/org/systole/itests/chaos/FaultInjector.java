@@ -94,7 +94,9 @@ final class FaultInjector {
                 how.equals("crash") ? "rm /run/flag" : "printf '\\033[31mERROR\\033[0m it is down\\0' > /run/flag";
             case "address" -> "ip address flush to " + world.forBed("192.168.77." + name[1]) + "/32";
             case "mount" -> "umount " + name[1];
-            default -> (how.equals("hang") ? "kill -STOP " : "kill -KILL ") + item.get().pid();
+            default ->
+                (how.equals("hang") ? "kill -STOP " : "kill -KILL ")
+                        + item.get().pid();
         };
         if (bed.exec(node.value(), "sh", "-c", script).exit() == 0) {
             world.record(Kind.FAILED, node, id, "monitor");

@@ -104,7 +104,8 @@ final class Kernel {
         File[] processes = table.toFile().listFiles((_, name) -> Character.isDigit(name.charAt(0)));
         for (File process : processes == null ? new File[0] : processes) {
             daemon(text(process.toPath().resolve("cmdline")).orElse(""), process.getName())
-                    .filter(_ -> !text(process.toPath().resolve("stat")).orElse("").contains(") T "))
+                    .filter(_ ->
+                            !text(process.toPath().resolve("stat")).orElse("").contains(") T "))
                     .ifPresent(found::add);
         }
         return found;

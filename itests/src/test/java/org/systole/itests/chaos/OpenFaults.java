@@ -84,7 +84,8 @@ final class OpenFaults {
 
     /** Whether the node has a fault that can cost it its membership. */
     boolean isLost(NodeId node) {
-        return any(fault -> Setup.node(fault.node()).equals(node) && fault.kind().scope() == Scope.NODE);
+        return any(
+                fault -> Setup.node(fault.node()).equals(node) && fault.kind().scope() == Scope.NODE);
     }
 
     boolean isSuspect(NodeId node) {

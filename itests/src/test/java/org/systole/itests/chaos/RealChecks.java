@@ -130,7 +130,8 @@ final class RealChecks implements Check {
                         .plus(world.faults.mayHaveLostQuorum() ? BOOT_ALLOWANCE : Duration.ZERO))
                 .filter(_ -> !hangs
                         && !episode.steps.isEmpty()
-                        && episode.steps.stream().allMatch(step -> step.command().isEmpty()));
+                        && episode.steps.stream()
+                                .allMatch(step -> step.command().isEmpty()));
     }
 
     @Override
@@ -145,8 +146,8 @@ final class RealChecks implements Check {
         doomed.keySet().removeIf(fault -> !world.faults.any(fault::equals));
         return doomed.entrySet().stream()
                 .filter(entry -> entry.getValue().entrySet().stream()
-                        .allMatch(boot -> boot.getValue().isPresent()
-                                && boot.getValue().equals(bed.pid1(boot.getKey()))))
+                        .allMatch(boot ->
+                                boot.getValue().isPresent() && boot.getValue().equals(bed.pid1(boot.getKey()))))
                 .findFirst()
                 .map(entry -> new Violation("not-fenced", "no machine has lost its power for " + entry.getKey()))
                 .or(() -> Optional.of(new Violation("no-quorum", "the members are " + facts.members()))

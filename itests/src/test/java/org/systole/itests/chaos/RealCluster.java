@@ -87,13 +87,17 @@ final class RealCluster implements ObservedCluster {
             calls.add(new AgentCall(node, ended.resource(), ended.name(), now(), now()));
             record(Kind.CALLED, node, ended.resource(), ended.name());
             if (ended.name().equals("stop")
-                    && configured.resource(ended.resource()).filter(Resource::isDevice).isEmpty()) {
+                    && configured
+                            .resource(ended.resource())
+                            .filter(Resource::isDevice)
+                            .isEmpty()) {
                 record(Kind.STOPPED, node, ended.resource(), "");
             }
         }
         // What two readings show on two machines was there at the same time.
         nodes().forEach(node -> items.put(node, kernel.read(node.value())));
-        nodes().forEach(node -> items.get(node).keySet().retainAll(kernel.read(node.value()).keySet()));
+        nodes().forEach(node ->
+                items.get(node).keySet().retainAll(kernel.read(node.value()).keySet()));
         nodes().forEach(this::readMachine);
         readState();
         List<Runnable> starts = new ArrayList<>();
@@ -295,7 +299,8 @@ final class RealCluster implements ObservedCluster {
     @Override
     public Optional<NodeId> leader() {
         return nodes().stream()
-                .filter(node -> shown(node).filter(entry -> isSet(entry, "is_dc")).isPresent())
+                .filter(node ->
+                        shown(node).filter(entry -> isSet(entry, "is_dc")).isPresent())
                 .findFirst();
     }
 

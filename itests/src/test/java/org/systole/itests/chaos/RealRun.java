@@ -137,8 +137,9 @@ final class RealRun implements AutoCloseable {
         }
         for (String line : configuration) {
             String whole = line.matches("(systole|crm_\\w+) .*") ? line : "systole " + line;
-            Programs.Ended ended = execute(CommandLine.parse("root@" + world.setup().founders().get(0) + "$ " + whole)
-                    .orElseThrow());
+            Programs.Ended ended =
+                    execute(CommandLine.parse("root@" + world.setup().founders().get(0) + "$ " + whole)
+                            .orElseThrow());
             if (ended.exit() != 0) {
                 world.report("configuration-refused", whole + ": " + ended.text());
                 return;
@@ -153,7 +154,8 @@ final class RealRun implements AutoCloseable {
         long since = stepEnded;
         if (timing.trigger() != Timing.Trigger.THEN && !played.isEmpty()) {
             settle(() -> facts.episode().observations.stream()
-                            .filter(seen -> seen.at() >= since && timing.trigger().matches(seen))
+                            .filter(seen ->
+                                    seen.at() >= since && timing.trigger().matches(seen))
                             .count()
                     >= timing.count());
         }
@@ -169,7 +171,8 @@ final class RealRun implements AutoCloseable {
         if (step.command().isPresent()) {
             if (step.startsWith("systole drain") && !step.words().contains("--dry-run")) {
                 world.nodes().stream()
-                        .filter(node -> step.words().contains(node.value()) || step.words().contains("--all"))
+                        .filter(node -> step.words().contains(node.value())
+                                || step.words().contains("--all"))
                         .forEach(injector::expectShutdown);
             }
             clients.expectOtherChanges();
@@ -194,7 +197,8 @@ final class RealRun implements AutoCloseable {
 
     private void look() throws IOException, InterruptedException, ExecutionException {
         world.faults.repairExpired(world.now());
-        for (Running command : commands.stream().filter(one -> one.task().isDone()).toList()) {
+        for (Running command :
+                commands.stream().filter(one -> one.task().isDone()).toList()) {
             command.task().get();
             commands.remove(command);
             stepEnded = world.now();
@@ -222,7 +226,12 @@ final class RealRun implements AutoCloseable {
         var machine = cluster.machine(node.value());
         machine.restartIfFailed();
         if (world.machine(node).power
-                && cluster.bed().nodeProcess(node.value()).orElseThrow().exitValue().orElse(1) == 0) {
+                && cluster.bed()
+                                .nodeProcess(node.value())
+                                .orElseThrow()
+                                .exitValue()
+                                .orElse(1)
+                        == 0) {
             machine.ensureRunning();
         }
     }
@@ -310,7 +319,9 @@ final class RealRun implements AutoCloseable {
         facts.members().forEach(world.faults::acquit);
         if (world.nodes().stream().noneMatch(node -> world.isDamaged(node) || world.faults.isSuspect(node))) {
             clients.readEverywhere();
-            cluster.disks().snapshot(Setup.node(1 + random.nextInt(world.nodes().size())).value());
+            cluster.disks()
+                    .snapshot(
+                            Setup.node(1 + random.nextInt(world.nodes().size())).value());
         }
         facts.beginEpisode();
         world.trace("at rest");

@@ -37,8 +37,8 @@ class SingleFaultIT {
 
     private void play(String... faults) throws IOException, InterruptedException {
         Stream<String> steps = Stream.of(faults).map(fault -> "idle: " + fault);
-        Story story = Story.parse(
-                Stream.concat(run.story().toString().lines(), steps).toList());
+        Story story =
+                Story.parse(Stream.concat(run.story().toString().lines(), steps).toList());
         assertThat(run.play(story.script(), () -> true)).isEmpty();
     }
 

@@ -82,8 +82,8 @@ class UnjoinedWorkerScopeTest {
     @Test
     void changesOutsideItsScopeAndOfFenceDevicesDelayNothing() {
         create("disk", "node2");
-        replace("<resources>" + CoordinatedCluster.DEVICE.replace("power", "other")
-                + CoordinatedCluster.service("disk") + "</resources>");
+        replace("<resources>" + CoordinatedCluster.DEVICE.replace("power", "other") + CoordinatedCluster.service("disk")
+                + "</resources>");
         create("disk", "node1");
 
         assertThat(cluster.runFor(5).running()).contains("disk on node1");

@@ -132,9 +132,7 @@ public final class Actions {
 
     /** The user's actions, newest first. One without a {@code code} is running. */
     public synchronized List<Map<String, Object>> summaries(Owner user) {
-        return actionsOf(user).stream()
-                .map(Action::summary)
-                .toList();
+        return actionsOf(user).stream().map(Action::summary).toList();
     }
 
     /** One action with its result, if it has one; an empty object if this node has no record of it. */

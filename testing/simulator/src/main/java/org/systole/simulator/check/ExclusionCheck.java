@@ -64,8 +64,7 @@ public final class ExclusionCheck implements Check {
         if (places.stream().anyMatch(node -> unverifiable.contains(List.of(id, node.value())))) {
             return "runs-twice/agent-cannot-tell";
         }
-        if (places.stream()
-                .anyMatch(node -> facts.world.machine(node).services.get(id).hidden)) {
+        if (places.stream().anyMatch(node -> facts.world.machine(node).services.get(id).hidden)) {
             return "runs-twice/after-failed-stop";
         }
         return promoted

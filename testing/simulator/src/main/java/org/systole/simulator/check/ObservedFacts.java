@@ -89,7 +89,8 @@ public sealed class ObservedFacts permits Facts {
         return !members().isEmpty()
                 && world.nodes().stream()
                         .allMatch(node -> world.isSettled(node)
-                                && (isMember(node) || world.machine(node).services.isEmpty()));
+                                && (isMember(node)
+                                        || world.machine(node).services.isEmpty()));
     }
 
     /** A transient value overrides a permanent one. */
@@ -218,8 +219,8 @@ public sealed class ObservedFacts permits Facts {
                         .anyMatch(primitive ->
                                 (!primitive.metaValues("failure-timeout").isEmpty()
                                                 && failures.of(primitive)
-                                                        .anyMatch(failure ->
-                                                                world.now() - failure.at() < EXPIRED_MILLIS))
+                                                        .anyMatch(
+                                                                failure -> world.now() - failure.at() < EXPIRED_MILLIS))
                                         || (failures.of(primitive).findAny().isPresent() && !isComplete(primitive)));
         boolean hasDeadline = configured()
                         .xml()

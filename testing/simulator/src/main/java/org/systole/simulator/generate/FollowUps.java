@@ -45,7 +45,8 @@ final class FollowUps {
             return Optional.of(probeAgain(previous.split(" ", -1), moment));
         }
         Optional<NodeId> silentWorker = moment.cluster.nodes().stream()
-                .filter(node -> !moment.cluster.setup().isReal() && moment.simulated().isWorker(node))
+                .filter(node ->
+                        !moment.cluster.setup().isReal() && moment.simulated().isWorker(node))
                 .filter(node -> previous.matches("(isolate|power-cut|.*\\$ systole fence off) " + node + "\\b.*"))
                 .findFirst();
         if (silentWorker.isPresent() && moment.dice.chance(0.3)) {
@@ -98,8 +99,7 @@ final class FollowUps {
                         && moment.simulated().devices.suppliesPower(moment.cluster.machine(node)))
                 .flatMap(down -> moment.dice.chance(0.5) && moment.configured.hasFencing()
                         ? Optional.of("systole fence off " + down + moment.dice.maybe(0.7, " --no-wait"))
-                        : moment.node(node -> moment.cluster.isRunning(node))
-                                .map(next -> "systole drain " + next))
+                        : moment.node(node -> moment.cluster.isRunning(node)).map(next -> "systole drain " + next))
                 .map(moment::command);
     }
 

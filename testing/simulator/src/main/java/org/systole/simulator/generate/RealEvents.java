@@ -65,8 +65,10 @@ final class RealEvents {
 
     private static List<EventKind> ofNetworksAndDisks() {
         return List.of(
-                withVoters(3, moment -> moment.dice.oneOf("link ", "one-way-link ", "flapping-link ", "bridge ")
-                                + andAVoter(moment, moment.victim()))
+                withVoters(
+                                3,
+                                moment -> moment.dice.oneOf("link ", "one-way-link ", "flapping-link ", "bridge ")
+                                        + andAVoter(moment, moment.victim()))
                         .times(4),
                 withVoters(4, moment -> "ring " + moment.node()),
                 EventKind.of(moment -> "degraded-network " + andAVoter(moment, moment.victim())),
@@ -108,7 +110,8 @@ final class RealEvents {
 
     /** @param running false for a node that stands by for the resource */
     private static EventKind onInstance(String ids, boolean running, BiFunction<Moment, Moment.Instance, String> draw) {
-        return EventKind.ifPossible(moment -> moment.resource(resource -> resource.id().matches(ids))
+        return EventKind.ifPossible(moment -> moment.resource(
+                        resource -> resource.id().matches(ids))
                 .flatMap(id -> moment.node(node -> moment.cluster.machine(node).runs(id) == running)
                         .map(node -> draw.apply(moment, new Moment.Instance(node, id)))));
     }

@@ -219,7 +219,8 @@ public final class Faults {
         List<String> usages = setup.isReal()
                 ? ON_REAL_NODES
                 : BY_NAME.values().stream().map(Fault::usage).toList();
-        List<String> names = usages.stream().map(usage -> usage.split(" ", 2)[0]).toList();
+        List<String> names =
+                usages.stream().map(usage -> usage.split(" ", 2)[0]).toList();
         if (!names.contains(words.get(0))) {
             throw new IllegalArgumentException("'" + words.get(0) + "' is neither a command, as in 'root@node1$ systole"
                     + " status', nor one of the faults " + String.join(", ", names));
@@ -233,8 +234,8 @@ public final class Faults {
             String word = words.get(index);
             String wanted = usage.get(Math.min(index, usage.size() - 1));
             if (Stream.of(wanted.split("\\|", -1)).noneMatch(choice -> accepts(setup, choice, word))) {
-                throw new IllegalArgumentException("'" + word + "' is not valid for " + wanted + " in '" + form
-                        + "'" + (wanted.contains("NODE") ? "; the setup has " + setup.machines() : ""));
+                throw new IllegalArgumentException("'" + word + "' is not valid for " + wanted + " in '" + form + "'"
+                        + (wanted.contains("NODE") ? "; the setup has " + setup.machines() : ""));
             }
         }
     }

@@ -1,6 +1,5 @@
 package org.systole.core.controller.fencing;
 
-import org.systole.core.state.KeptSecrets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,6 +26,7 @@ import org.systole.core.state.DeviceReport;
 import org.systole.core.state.DeviceReports;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
+import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.ResourceFacts.Fact;

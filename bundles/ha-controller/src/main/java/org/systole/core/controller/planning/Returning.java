@@ -1,6 +1,5 @@
 package org.systole.core.controller.planning;
 
-import org.systole.core.state.report.MoveConstraint;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -10,6 +9,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.report.MoveConstraint;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 

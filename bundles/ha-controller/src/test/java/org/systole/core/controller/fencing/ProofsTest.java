@@ -1,6 +1,5 @@
 package org.systole.core.controller.fencing;
 
-import org.systole.core.state.ClusterState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -19,6 +18,7 @@ import org.systole.core.controller.CoordinatedCluster;
 import org.systole.core.controller.Members;
 import org.systole.core.controller.event.Effect;
 import org.systole.core.controller.event.Event;
+import org.systole.core.state.ClusterState;
 import org.systole.core.state.DeviceReport;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;

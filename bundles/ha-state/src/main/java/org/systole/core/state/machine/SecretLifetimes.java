@@ -201,7 +201,9 @@ public final class SecretLifetimes {
         }
         DeviceReports reports = after.fencing().reports();
         List<DeviceReport> valid = reports.all().stream()
-                .filter(report -> before.secrets().valuesOf(report.device()).equals(after.secrets().valuesOf(report.device())))
+                .filter(report -> before.secrets()
+                        .valuesOf(report.device())
+                        .equals(after.secrets().valuesOf(report.device())))
                 .toList();
         return after.withFencing(after.fencing().with(new DeviceReports(valid, reports.asked())));
     }
