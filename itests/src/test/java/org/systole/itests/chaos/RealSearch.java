@@ -82,7 +82,7 @@ public final class RealSearch {
         StoryGenerator generator = StoryGenerator.forRealNodes(seed);
         System.out.print(new Story(generator.setup(), generator.configuration(), List.of()));
         try (RealRun run =
-                RealRun.start("search-" + seed, generator.setup(), generator.configuration(), System.out::println)) {
+                RealRun.start("search-" + seed, generator.setup(), generator.configuration(), IO::println)) {
             List<Violation> violations = run.play(generator, goesOn);
             return new Outcome(run.story(), violations);
         }
@@ -98,7 +98,7 @@ public final class RealSearch {
                     "search: cannot read the story " + file + ": " + (e instanceof IOException ? e : e.getMessage()));
             return USAGE;
         }
-        try (RealRun run = RealRun.start("replay", story.setup(), story.configuration(), System.out::println)) {
+        try (RealRun run = RealRun.start("replay", story.setup(), story.configuration(), IO::println)) {
             List<Violation> violations = run.play(story.script(), () -> true);
             System.out.println(run.story().steps().size() + " situations, " + violations.size() + " violations");
             return violations.isEmpty() ? 0 : 1;

@@ -36,7 +36,7 @@ public final class SharedFileRisks {
                                 primitive.id().value(), service.id().value())));
     }
 
-    /** @param destinations the affected top-level resources with their nodes afterwards */
+    /** Takes the affected top-level resources with their nodes afterwards. */
     public Optional<String> ifLost(String lost, Map<String, List<String>> destinations) {
         return files.keySet().stream()
                 .flatMap(file -> risk(file, lost, destinations).stream())
