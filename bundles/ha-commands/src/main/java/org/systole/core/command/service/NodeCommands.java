@@ -16,12 +16,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.boot.NodeProcess;
 import org.systole.core.command.ClusterAccess;
+import org.systole.core.command.StatusExtension;
 import org.systole.core.command.forecast.PlanForecast;
 import org.systole.core.command.monitoring.Views;
 import org.systole.core.command.program.Commands;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.socket.CommandServer;
 import org.systole.core.command.socket.Conversation;
+import org.systole.core.command.syntax.CommandExtension;
 import org.systole.core.console.ClusterView;
 import org.systole.core.console.Console;
 import org.systole.core.request.Caller;
@@ -63,6 +65,11 @@ public final class NodeCommands implements Console {
 
     @Activate
     public NodeCommands(@Reference ClusterAccess cluster, @Reference NodeProcess process) {
+        // ServiceLoader opens the jars by their paths, at which a package may later install another version.
+        log.debug(
+                "Loaded {} extensions of commands and {} of the status.",
+                CommandExtension.INSTALLED.size(),
+                StatusExtension.INSTALLED.size());
         this.clock = Clock.systemDefaultZone();
         this.cluster = cluster;
         this.archives = process.base().resolve("var/reports");
