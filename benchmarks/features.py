@@ -42,6 +42,8 @@ class Benchmark:
 
     def selects(self, name: str, column: str) -> bool:
         has_side = column not in (PACEMAKER_SMALL, PACEMAKER_LARGE) or not re.search(rows.WITHOUT_PACEMAKER, name)
+        if column == LARGE and name in rows.NEED_HEALTH:
+            return False
         return has_side and self.pattern.search(name) is not None
 
     def record(self, name: str, column: str, measure: Measure, call: Call) -> None:

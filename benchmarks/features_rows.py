@@ -291,6 +291,9 @@ crm_mon --version
 iso8601 -d 2030-01-31
 """.strip().splitlines()
 
+# Some of the large configuration's drawn resources cannot run, so these are timed only with the small one.
+NEED_HEALTH = ("systole drill shop --yes",)
+
 # Pacemaker's side of a row is left out if this is found in it.
 WITHOUT_PACEMAKER = r"^systole|^cibsecret|^crm_report"  # the last two need ssh there
 
