@@ -81,8 +81,7 @@ public final class RealSearch {
     static Outcome play(long seed, BooleanSupplier goesOn) throws IOException, InterruptedException {
         StoryGenerator generator = StoryGenerator.forRealNodes(seed);
         System.out.print(new Story(generator.setup(), generator.configuration(), List.of()));
-        try (RealRun run =
-                RealRun.start("search-" + seed, generator.setup(), generator.configuration(), IO::println)) {
+        try (RealRun run = RealRun.start("search-" + seed, generator.setup(), generator.configuration(), IO::println)) {
             List<Violation> violations = run.play(generator, goesOn);
             return new Outcome(run.story(), violations);
         }
