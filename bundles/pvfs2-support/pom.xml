@@ -11,4 +11,16 @@
   <artifactId>pvfs2-support</artifactId>
   <name>Systole: shared library for PVFS2</name>
   <description>A plain library; the agent and the commands each embed a private copy.</description>
+
+  <build>
+    <plugins>
+      <!-- Here the classes are the originals. -->
+      <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution><id>embedded-support</id><phase>none</phase></execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>
