@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.jar.JarOutputStream;
@@ -116,6 +117,23 @@ class HotDeployIT {
             platform.awaitType(HELLO);
         }
         awaitVersion("2.0.0");
+    }
+
+    /** The old version's services are removed one by one, and each removal waits for its calls. */
+    @Test
+    void everyServiceOfAnUpdateTakesOverWhileCallsAreUnderWayInTheOldVersion() throws Exception {
+        SampleBundles samples = new SampleBundles(work);
+        String second = "context.registerService(Notifier.class, new Sample(),"
+                + " new Hashtable<>(Map.of(Notifier.TYPE, \"pager\")));";
+        platform.plugins().change(List.of(samples.activator("chat", "1.0.0", second, "")), List.of());
+
+        try (AutoCloseable _ = platform.lease("Notifiers", "chat", Duration.ofSeconds(60));
+                AutoCloseable _ = platform.lease("Notifiers", "pager", Duration.ofSeconds(60))) {
+            platform.plugins().change(List.of(samples.activator("chat", "2.0.0", second, "")), List.of());
+
+            assertThat(platform.notifier("chat")).contains("2.0.0");
+            assertThat(platform.notifier("pager")).contains("2.0.0");
+        }
     }
 
     @Test

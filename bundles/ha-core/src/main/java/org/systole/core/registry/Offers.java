@@ -17,6 +17,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.FrameworkUtil;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.agent.AgentTemplate;
@@ -24,7 +26,8 @@ import org.systole.api.process.Ticker;
 
 /**
  * The services of one SPI by the types they answer for. Safe for use by any thread. Of several services for a type,
- * the one with the higher {@code service.ranking} is used, then the older one.
+ * the one with the higher {@code service.ranking} is used, then the older one. A bundle's old copy comes after its
+ * successor, because calls in progress can delay its removal.
  *
  * @param <S> the SPI
  */
@@ -71,6 +74,7 @@ public final class Offers<S> {
         final int ranking;
         final long id;
         final long bundleId;
+        final Optional<String> bundleName;
         /** The program behind it; empty for one that does the work itself. */
         final String source;
 
@@ -89,7 +93,15 @@ public final class Offers<S> {
             this.ranking = properties.get("service.ranking") instanceof Integer i ? i : 0;
             this.id = properties.get("service.id") instanceof Long l ? l : 0;
             this.bundleId = properties.get("service.bundleid") instanceof Long l ? l : -1;
+            this.bundleName = Optional.ofNullable(FrameworkUtil.getBundle(Offers.class))
+                    .map(Bundle::getBundleContext)
+                    .map(context -> context.getBundle(bundleId))
+                    .map(Bundle::getSymbolicName);
             this.ticker = ticker;
+        }
+
+        boolean succeeds(Offer<S> other) {
+            return bundleId > other.bundleId && bundleName.isPresent() && bundleName.equals(other.bundleName);
         }
 
         synchronized SortedSet<String> types() {
@@ -421,6 +433,9 @@ public final class Offers<S> {
                     index.computeIfAbsent(type, any -> new ArrayList<>()).add(offer);
                 }
             }
+            index.replaceAll((_, all) -> all.stream()
+                    .sorted(Comparator.comparing(offer -> all.stream().anyMatch(other -> other.succeeds(offer))))
+                    .toList());
             byType = index;
         }
         return byType;
