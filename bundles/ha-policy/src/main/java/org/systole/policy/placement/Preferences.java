@@ -52,11 +52,7 @@ final class Preferences {
             Assigner.Corrections corrections) {
         this.pins = corrections.pins();
         this.snapshot = snapshot;
-        this.sticky = snapshot.origin().staysWithoutStickiness()
-                && snapshot.configuration()
-                        .options()
-                        .get("placement-strategy", "default")
-                        .equals("default");
+        this.sticky = snapshot.origin().staysWithoutStickiness();
         this.health = health;
         this.locations = locations;
         this.causes = causes;
