@@ -30,6 +30,11 @@ final class Monitors {
         if (work.management.maintenance() || frozen || !work.willRun() || work.instance.orphan()) {
             return missing;
         }
+        if (!work.managed()
+                && snapshot.origin().nodesScheduleMonitors()
+                && health.migrationTargets(work.instance).findAny().isPresent()) {
+            return missing; // its migration cannot finish, and until then no node monitors it
+        }
         NodeStatus node = work.managed() && work.assignment.assigned()
                 ? work.assignment.node()
                 : health.node(work.instance.active().get(0).node());
