@@ -231,14 +231,15 @@ public final class PlannedMove {
         }
     }
 
-    /** Whether the plan stays as it is until somebody acts. A target that is offline may be about to join. */
+    /** Whether the target stays out of reach until an operator acts. One that is offline may be about to join. */
     private boolean isFinal() {
         return session.snapshot()
-                        .report()
-                        .node(node)
-                        .filter(line -> line.online())
-                        .isPresent()
-                && PendingWork.isDone(session);
+                .report()
+                .node(node)
+                .filter(line -> line.online())
+                .filter(line ->
+                        line.maintenance() || (line.standby() && !line.standbyOnFail()) || PendingWork.isDone(session))
+                .isPresent();
     }
 
     /** The preference of a member's earlier move is as strong as that of its group, and the reverse. */
