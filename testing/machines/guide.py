@@ -14,7 +14,8 @@ SUBSTITUTIONS = {
     "systole wait": "systole wait --timeout=500s",
     "drbd_resource=r0": "drbd_resource=r0 op monitor role=Promoted interval=120s timeout=120s"
     " op monitor role=Unpromoted interval=121s timeout=120s op promote timeout=300s",
-    "no_root_squash": "no_root_squash op monitor interval=120s timeout=120s op start timeout=120s",
+    # The test's client also writes as root.
+    "options=rw,sync ": "options=rw,sync,no_root_squash op monitor interval=120s timeout=120s op start timeout=120s ",
 }
 
 

@@ -72,6 +72,7 @@ final class GaneshaCluster implements AutoCloseable {
         GUIDE_BLOCK.matcher(Page.of("how-to/nfs.md").text()).results().forEach(block -> {
             String script = block.group(2)
                     .replaceAll("(?m)^apt-get .*$", "")
+                    .replace("mkdir -v", "mkdir -v -m 1777") // the client's root is an anonymous user there
                     .replace("192.0.2.", address().replaceFirst("\\d+$", ""));
             (block.group(1).equals("every node") ? bed.nodes() : List.of(block.group(1)))
                     .forEach(node -> run(node, script));
