@@ -95,8 +95,8 @@ class ReleasedFilesIT {
     private static List<String> fileNames(ReleasedFiles files) {
         return Programs.require(List.of("tar", "-tzf", files.baseArchive().toString()))
                 .lines()
-                // A release rewrites ha.cf some time after a change of the timings, so maybe not before it stops.
-                .filter(name -> !name.equals("./ha.cf.before"))
+                // A release writes these on a timer, so maybe not before it stops.
+                .filter(name -> !name.matches("\\./(ha\\.cf\\.before|var/last-active)"))
                 .map(name -> name.replaceAll("[0-9a-f-]{36,}|[0-9]+", "N"))
                 .distinct()
                 .sorted()
