@@ -26,11 +26,18 @@ import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 import org.systole.testbed.story.PowerUnit;
 import org.systole.testbed.story.StoryCluster;
+import org.systole.testkit.PrivatePodman;
 
 /** The example's four server groups and a flag resource, on machines that start Systole whenever they boot. */
 final class ChaosCluster implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration COMMAND_LIMIT = Duration.ofSeconds(20);
+
+    /** Podman needs systemd's control groups, and cannot keep its locks in the {@code /dev/shm} of {@link NodeClocks}. */
+    private static final String PREPARE_PODMAN = "busybox=/bin/busybox\n"
+            + PrivatePodman.CONFIGURE.replace("[engine]", "[engine]\nlock_type = \"file\"")
+            + "if podman image exists " + PrivatePodman.FULL_IMAGE + "; then exit; fi\n"
+            + PrivatePodman.IMPORT_IMAGES;
 
     private final ChaosSettings settings;
     private final StoryCluster story;
@@ -58,6 +65,7 @@ final class ChaosCluster implements AutoCloseable {
             try {
                 await("all servers respond")
                         .atMost(TestCluster.LONG_LIMIT)
+                        .failFast(cluster.tasks::check)
                         .until(() -> cluster.story.served().size() == cluster.story.groups());
                 return cluster;
             } catch (RuntimeException e) {
@@ -142,6 +150,10 @@ final class ChaosCluster implements AutoCloseable {
             settings.network().afterBoot(bed, node, pid1);
             if (settings.systemd()) {
                 SystemdUnits.afterBoot(bed, node, pid1);
+            }
+            if (settings.containers()) {
+                Programs.Ended prepared = bed.exec(TestCluster.LIMIT, node, "sh", "-ec", PREPARE_PODMAN);
+                assertThat(prepared.exit()).as(prepared.text()).isZero();
             }
             if (workers().count() > 0) {
                 // A size filter must see single TCP segments, as a switch does.

@@ -10,8 +10,15 @@ import org.systole.simulator.cluster.Setup;
  *
  * @param directives further lines for {@code ha.cf}
  * @param systemd whether the machines have {@link SystemdUnits}
+ * @param containers whether they have podman, with an image
  */
-record ChaosSettings(int nodes, Fencing fencing, NetworkLayout network, List<String> directives, boolean systemd) {
+record ChaosSettings(
+        int nodes,
+        Fencing fencing,
+        NetworkLayout network,
+        List<String> directives,
+        boolean systemd,
+        boolean containers) {
     /** @throws IllegalArgumentException if real nodes cannot have this setup */
     static ChaosSettings of(Setup setup) {
         int nodes = setup.members().size();
@@ -26,11 +33,12 @@ record ChaosSettings(int nodes, Fencing fencing, NetworkLayout network, List<Str
                 new NetworkLayout(
                         network.startsWith("mcast"), network.contains("redundant") ? 2 : 1, network.contains("ipv6")),
                 setup.has("deadtime-ms") ? List.of("deadtime " + setup.number("deadtime-ms", 0) + "ms") : List.of(),
-                true);
+                true,
+                setup.has("containers"));
     }
 
     ChaosSettings(int nodes, Fencing fencing, Network transport) {
-        this(nodes, fencing, new NetworkLayout(transport == Network.MCAST, 1, false), List.of(), false);
+        this(nodes, fencing, new NetworkLayout(transport == Network.MCAST, 1, false), List.of(), false, false);
     }
 
     /** The only kind of fencing that the cluster has. */

@@ -16,7 +16,7 @@ import org.systole.simulator.check.Resource;
 import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 
-/** Reads which addresses, mounts and daemons a machine has. Nothing comes from the cluster. */
+/** Reads which addresses, mounts, daemons and containers a machine has. Nothing comes from the cluster. */
 final class Kernel {
     private static final Pattern ADDRESS = Pattern.compile("inet (\\S+\\.1\\d\\d)/(\\d+) .* eth0:?(\\S*)\\\\");
 
@@ -45,6 +45,7 @@ final class Kernel {
             case "IPaddr", "IPaddr2" -> "address " + values.get("ip").replaceFirst(".*\\.", "");
             case "Filesystem" -> "mount " + values.get("directory");
             case "PVFS2" -> "server " + values.get("alias");
+            case "podman" -> "container " + values.get("run_cmd").replaceFirst(".* ", "");
             default -> type;
         };
     }
@@ -115,6 +116,9 @@ final class Kernel {
         List<String> words = List.of(commandLine.split("\0"));
         if (commandLine.startsWith("tail\0-F\0/run/daemon@")) {
             return Optional.of(new Item(words.get(2).substring("/run/".length()), Map.of(), pid));
+        }
+        if (commandLine.startsWith("/bin/busybox\0sleep\0")) {
+            return Optional.of(new Item("container " + words.get(2), Map.of(), pid));
         }
         if (!commandLine.contains("/pvfs2-server\0") || !words.containsAll(List.of("-a", "-p"))) {
             return Optional.empty();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("cluster")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class RealSearchIT {
-    private static final long SEED = Long.getLong("search.seed", 14);
+    private static final long SEED = Long.getLong("search.seed", 26);
     private static final int STEPS = Integer.getInteger("search.steps", 15);
 
     @Test

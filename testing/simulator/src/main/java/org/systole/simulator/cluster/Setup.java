@@ -43,7 +43,7 @@ public record Setup(long seed, SortedMap<String, String> settings) {
             case "real" -> requireMatch(name, value, "power|watchdog|sbd");
             case "network" -> requireMatch(name, value, "(mcast|ucast)(-redundant)?(-ipv6)?");
             default -> {
-                if (!name.matches("scopes|script-agents|slow-agents|witness|workers-key")) {
+                if (!name.matches("containers|scopes|script-agents|slow-agents|witness|workers-key")) {
                     throw new IllegalArgumentException("there is no setting '" + name + "'; see SetupGenerator");
                 }
             }

@@ -29,6 +29,10 @@ final class RealEvents {
     /** The agent and the parameters of a drawn primitive such as {@code r1b}. They depend only on the arguments. */
     static String agent(Setup setup, String id, boolean cloned) {
         int slot = (id.startsWith("n") ? 20 : 0) + 4 * (id.charAt(1) - '0') + (id.length() > 2 ? id.charAt(2) % 4 : 0);
+        if (setup.has("containers") && Math.floorMod(setup.seed() + slot, 2) == 0) {
+            // The duration identifies the container's process.
+            return "ocf:heartbeat:podman image=localhost/bare:1 'run_cmd=/bin/busybox sleep " + (100 + slot) + "d'";
+        }
         return switch (cloned ? 0 : Math.floorMod(setup.seed() + slot, 3)) {
             case 0 -> "systemd:daemon@" + id;
             case 1 -> "ocf:heartbeat:IPaddr2 ip=" + NETWORK + (120 + slot) + " cidr_netmask=24 nic=eth0";

@@ -24,6 +24,9 @@ final class SetupGenerator {
         if (dice.chance(0.6)) {
             settings.put("deadtime-ms", settings.get("real").equals("power") ? dice.oneOf("6000", "10000") : "6000");
         }
+        if (dice.chance(0.4)) {
+            settings.put("containers", "true");
+        }
         return new Setup(seed, settings);
     }
 
