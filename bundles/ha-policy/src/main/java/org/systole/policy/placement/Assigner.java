@@ -61,7 +61,7 @@ final class Assigner {
         Locations locations = new Locations(snapshot, health);
         this.doubted = new DoubtedNodes(instances, health, links, locations, capacity, causes);
         Preferences preferences = new Preferences(snapshot, instances, health, locations, causes, corrections);
-        this.colocations = new Colocations(health, links, preferences, table, causes, underWay);
+        this.colocations = new Colocations(snapshot, health, links, preferences, table, causes, underWay);
         this.promotion = new Promotion(snapshot, health, locations, table, links, causes, pins);
         this.bundles = new BundleAssigner(health, this, table, promotion);
         this.clones = new CloneAssigner(health, this, table, promotion, causes);

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.rule.Score;
+import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.state.Instance;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.NodeStatuses;
@@ -19,6 +20,7 @@ import org.systole.policy.state.RuntimeResource;
  * draw it to where they would rather be (Pacemaker Explained, Resource Constraints, Colocation).
  */
 final class Colocations {
+    private final ClusterSnapshot snapshot;
     private final NodeStatuses health;
     private final ResolvedColocations links;
     private final Assignments table;
@@ -34,12 +36,14 @@ final class Colocations {
      * @param underWay what is being placed, and waits for those it goes with
      */
     Colocations(
+            ClusterSnapshot snapshot,
             NodeStatuses health,
             ResolvedColocations links,
             Preferences preferences,
             Assignments table,
             Causes causes,
             Set<ResourceId> underWay) {
+        this.snapshot = snapshot;
         this.underWay = underWay;
         this.health = health;
         this.links = links;
@@ -189,6 +193,10 @@ final class Colocations {
      * @param alone the scores without the wishes of others
      */
     private void consider(ResolvedColocation link, int[] scores, int[] alone) {
+        if (link.primaryPromoted() && link.dependent().active().size() == 1 && restarts(link.primary())) {
+            stay(link, scores);
+            return;
+        }
         List<NodeStatus> places = places(link);
         for (NodeStatus place : pairs(link) ? compatibleInstance(link, places, alone) : places) {
             int[] wished = scores.clone();
@@ -197,6 +205,32 @@ final class Colocations {
                 System.arraycopy(wished, 0, scores, 0, scores.length);
             }
         }
+    }
+
+    /** A requested restart is recorded only until its start begins. */
+    private boolean restarts(RuntimeResource primary) {
+        return snapshot.origin().staysWithoutStickiness()
+                && primary.instances()
+                        .anyMatch(one -> !snapshot.restarts(one.name()).isEmpty() || isStarting(one));
+    }
+
+    private static boolean isStarting(Instance instance) {
+        return instance.active().stream()
+                .anyMatch(state -> state.busy() && state.pending().operation().equals("start"));
+    }
+
+    /** Promotion scores vanish and return during a restart, so only its end shows where the promoted role will be. */
+    private void stay(ResolvedColocation link, int[] scores) {
+        NodeStatus node = health.node(link.dependent().active().getFirst().node());
+        int score = Math.abs(link.score());
+        scores[node.index()] = Score.add(scores[node.index()], score);
+        causes.add(
+                link.dependent(),
+                node,
+                "COLOCATION",
+                link.responsible(),
+                score,
+                "it stays on node " + node.id() + " until " + link.primary().id() + " has started");
     }
 
     /** Whether a copy goes with one copy of the other clone. It keeps away from all that it must not be with. */
