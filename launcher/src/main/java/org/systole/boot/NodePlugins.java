@@ -23,6 +23,9 @@ import org.osgi.annotation.versioning.ProviderType;
  */
 @ProviderType
 public interface NodePlugins {
+    /** A property of a deployed service: the IDs of its bundle's older copies that are still installed, as a list. */
+    String REPLACES = "org.systole.replaces";
+
     /** Where a plug-in comes from, in order of precedence. */
     enum Origin {
         /** A file directly in the node's {@code deploy} directory. */

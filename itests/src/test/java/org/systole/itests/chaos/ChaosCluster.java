@@ -33,7 +33,7 @@ final class ChaosCluster implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration COMMAND_LIMIT = Duration.ofSeconds(20);
 
-    /** Podman needs systemd's control groups, and cannot keep its locks in the {@code /dev/shm} of {@link NodeClocks}. */
+    /** Podman needs systemd's control groups. {@link NodeClocks} makes the usual place of its locks read-only. */
     private static final String PREPARE_PODMAN = "busybox=/bin/busybox\n"
             + PrivatePodman.CONFIGURE.replace("[engine]", "[engine]\nlock_type = \"file\"")
             + "if podman image exists " + PrivatePodman.FULL_IMAGE + "; then exit; fi\n"

@@ -3,6 +3,7 @@ package org.systole.launcher.deploy;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Dictionary;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,6 +20,7 @@ import org.osgi.framework.hooks.service.FindHook;
 import org.osgi.framework.hooks.service.ListenerHook.ListenerInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.systole.boot.NodePlugins;
 
 /**
  * Service hooks that decide what the node's bundles see of other bundles: only services of the plug-in API, and those
@@ -200,7 +202,7 @@ final class ServiceGate implements EventListenerHook, FindHook {
                         .isPresent()) {
             inBackground(state, "bind", () -> {
                 RECIPIENT.set(to);
-                announce(service);
+                announce(service, service.getProperties());
             });
         }
     }
@@ -221,18 +223,31 @@ final class ServiceGate implements EventListenerHook, FindHook {
         }
     }
 
-    private static void show(Guarded state, ServiceReference<?> service) {
+    private void show(Guarded state, ServiceReference<?> service) {
+        Dictionary<String, Object> properties = service.getProperties();
+        properties.put(
+                NodePlugins.REPLACES,
+                Stream.ofNullable(service.getBundle())
+                        .flatMap(this::olderCopies)
+                        .toList());
         state.visible.add(service);
         try {
-            announce(service);
+            announce(service, properties);
         } catch (IllegalStateException unregistered) {
             state.visible.remove(service);
         }
     }
 
+    private Stream<Long> olderCopies(Bundle bundle) {
+        return Stream.of(context.getBundles())
+                .filter(other -> bundle.getSymbolicName().equals(other.getSymbolicName()))
+                .map(Bundle::getBundleId)
+                .filter(id -> id < bundle.getBundleId());
+    }
+
     /** Causes a MODIFIED event. Service trackers and components bind a service that is new to them on that event. */
-    private static void announce(ServiceReference<?> service) {
-        registration(service).setProperties(service.getProperties());
+    private static void announce(ServiceReference<?> service, Dictionary<String, Object> properties) {
+        registration(service).setProperties(properties);
     }
 
     /** OSGi has no API that repeats an event or unregisters another bundle's service, so this uses Felix's class. */

@@ -17,12 +17,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.osgi.framework.Bundle;
-import org.osgi.framework.FrameworkUtil;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.agent.AgentTemplate;
 import org.systole.api.process.Ticker;
+import org.systole.boot.NodePlugins;
 
 /**
  * The services of one SPI by the types they answer for. Safe for use by any thread. Of several services for a type,
@@ -74,7 +73,7 @@ public final class Offers<S> {
         final int ranking;
         final long id;
         final long bundleId;
-        final Optional<String> bundleName;
+        final List<?> replacedBundles;
         /** The program behind it; empty for one that does the work itself. */
         final String source;
 
@@ -93,15 +92,12 @@ public final class Offers<S> {
             this.ranking = properties.get("service.ranking") instanceof Integer i ? i : 0;
             this.id = properties.get("service.id") instanceof Long l ? l : 0;
             this.bundleId = properties.get("service.bundleid") instanceof Long l ? l : -1;
-            this.bundleName = Optional.ofNullable(FrameworkUtil.getBundle(Offers.class))
-                    .map(Bundle::getBundleContext)
-                    .map(context -> context.getBundle(bundleId))
-                    .map(Bundle::getSymbolicName);
+            this.replacedBundles = properties.get(NodePlugins.REPLACES) instanceof List<?> ids ? ids : List.of();
             this.ticker = ticker;
         }
 
         boolean succeeds(Offer<S> other) {
-            return bundleId > other.bundleId && bundleName.isPresent() && bundleName.equals(other.bundleName);
+            return replacedBundles.contains(other.bundleId);
         }
 
         synchronized SortedSet<String> types() {
