@@ -222,13 +222,21 @@ public final class PlannedMove {
         Optional<String> unfit = whyUnfit(plan);
         if (unfit.isPresent()) {
             throw new Refusal(ExitCode.UNSAFE, "Nothing was changed: " + unfit.get());
-        } else if (!places.contains(node)) {
+        } else if (!arrives(plan)) {
             String obstacle = id + " cannot move to " + node + " now";
+            if (places.remove(node)) {
+                obstacle += ", because it would also run on " + String.join(" and ", places);
+            }
             if (isFinal()) {
                 throw new Refusal(ExitCode.UNSAFE, "Nothing was changed: " + obstacle + ". " + remedy());
             }
             session.warn("Warning: " + obstacle + ", so it moves if that becomes possible. " + remedy());
         }
+    }
+
+    /** Whether the plan has the resource on the target, and nowhere else. */
+    private boolean arrives(Plan plan) throws Refusal {
+        return places(plan).equals(Set.of(node));
     }
 
     /** Whether the target stays out of reach until an operator acts. One that is offline may be about to join. */
@@ -340,7 +348,7 @@ public final class PlannedMove {
             return;
         }
         Plan plan = currentPlan();
-        boolean elsewhere = !places(plan).equals(Set.of(node));
+        boolean elsewhere = !arrives(plan);
         boolean blocked = elsewhere || pending.stall().isPresent();
         Optional<String> unfit = whyUnfit(plan);
         if (hasFailed && blocked) {
