@@ -245,10 +245,13 @@ public record NodeRecord(
 
     /** Whether no operation and no live migration is under way here. */
     public boolean isCalm() {
-        return resources.values().stream()
-                .allMatch(r -> r.pending().isEmpty()
-                        && r.known() != Known.SENT
-                        && !r.known().brought());
+        return !hasPendingOperations()
+                && resources.values().stream()
+                        .allMatch(r -> r.known() != Known.SENT && !r.known().brought());
+    }
+
+    public boolean hasPendingOperations() {
+        return resources.values().stream().anyMatch(r -> r.pending().isPresent());
     }
 
     /** Whether nothing is active, possibly active or under way here. */

@@ -221,7 +221,7 @@ public final class TargetChecker implements NodeServices.Service {
     /** Another node waits for a reference check. The others leave the processors to a recovery. */
     private boolean mayRunUnrequested(Check check, NodeRecord node) {
         boolean due = time().compareTo(notBefore) >= 0 || (check.isFirst() && burstLeft > 0);
-        return due && (check.isReference() || node.isCalm());
+        return due && (check.isReference() || !node.hasPendingOperations());
     }
 
     /** Most changes of the state concern other nodes, and must not cost a pass over all resources. */
