@@ -113,14 +113,16 @@ public final class ForecastCheck implements Check {
 
     @Override
     public void settled() {
+        // A forecast assumes that a lost worker reads as off. Otherwise, what it would stop can keep running.
+        boolean suspended = facts.unclean().stream().anyMatch(facts.cluster::isWorker);
         prediction.ifPresent(said -> {
             if (said.survived()
-                    || said.partly()
+                    || (said.partly() && !suspended)
                     || (said.healthy() && facts.cluster.nodes().size() > 1)) {
                 compareStatus(said);
             }
         });
-        comparison.ifPresent(Runnable::run);
+        comparison.filter(_ -> !suspended).ifPresent(Runnable::run);
         prediction = Optional.empty();
         comparison = Optional.empty();
     }
