@@ -193,7 +193,8 @@ final class Colocations {
      * @param alone the scores without the wishes of others
      */
     private void consider(ResolvedColocation link, int[] scores, int[] alone) {
-        if (link.primaryPromoted() && link.dependent().active().size() == 1 && restarts(link.primary())) {
+        boolean followsRole = link.primaryPromoted() || link.primaryUnpromoted();
+        if (followsRole && link.dependent().active().size() == 1 && restarts(link.primary())) {
             stay(link, scores);
             return;
         }
@@ -219,7 +220,7 @@ final class Colocations {
                 .anyMatch(state -> state.busy() && state.pending().operation().equals("start"));
     }
 
-    /** Promotion scores vanish and return during a restart, so only its end shows where the promoted role will be. */
+    /** Promotion scores vanish and return during a restart, so only its end shows where the roles will be. */
     private void stay(ResolvedColocation link, int[] scores) {
         NodeStatus node = health.node(link.dependent().active().getFirst().node());
         int score = Math.abs(link.score());

@@ -202,11 +202,12 @@ final class ConfigurationGenerator {
         }
         if (mayColocate && !(ordered && dice.chance(0.3))) {
             String score = ordered ? "INFINITY" : dice.oneOf("INFINITY", "100", "-100", "-INFINITY");
+            boolean unpromoted = primary.promotable() && !dependent.cloned() && score.endsWith("100");
+            String role = promoted ? "Promoted " : unpromoted ? "Unpromoted " : "";
             lines.add(
                     set && score.equals("INFINITY")
                             ? "constraint colocation set " + primary.id() + " " + dependent.id()
-                            : "constraint colocation " + dependent.id() + " with " + (promoted ? "Promoted " : "")
-                                    + primary.id() + " " + score);
+                            : "constraint colocation " + dependent.id() + " with " + role + primary.id() + " " + score);
         }
     }
 
