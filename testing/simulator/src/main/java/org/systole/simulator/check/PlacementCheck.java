@@ -94,7 +94,8 @@ public final class PlacementCheck implements Check {
                     List<NodeId> places = facts.partialPlaces(dependency.primary(), dependency.primaryPromoted());
                     return switch (dependency.kind()) {
                         case ORDER -> places.isEmpty();
-                        case TOGETHER -> !places.contains(machine.node);
+                        case TOGETHER ->
+                            !places.contains(machine.node) && !(places.isEmpty() && facts.cannotUnfence(machine.node));
                         case APART -> places.contains(machine.node);
                         case START_ORDER, PREFERENCE -> false;
                     };
