@@ -105,6 +105,9 @@ public final class LogLevel {
     /** The verdict of a drill is recorded for its service, and is an event. */
     public static final int DRILL_VERDICTS = 7;
 
+    /** When maintenance or {@code is-managed=false} ends, a resource is probed where it is recorded as stopped. */
+    public static final int PROBES_AFTER_HOLDS = 7;
+
     /** What this version knows. Release 0.3.0 has level 6, so every new kind of entry or rule needs level 7. */
     public static final int NEWEST = 7;
 

@@ -12,11 +12,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.change.NodesChange.Pace;
 import org.systole.core.model.Incarnation;
 import org.systole.core.request.Verb;
 import org.systole.core.state.Life;
+import org.systole.core.state.operation.OperationRecord;
+import org.systole.core.state.operation.ResourceRecord;
 import org.systole.simulator.Agenda;
 import org.systole.simulator.SimulatedLog;
 
@@ -296,6 +299,25 @@ public final class SimulatedCluster implements ObservedCluster, SimulatedLog.Env
     /** An operator starts a service without the cluster. */
     public void startService(NodeId node, String resource) {
         machine(node).services.putIfAbsent(resource, new Machine.Service(new TreeMap<>()));
+    }
+
+    /** Whether the resource is recorded as stopped on the node, without a failure. */
+    public boolean hasFoundStopped(NodeId node, String resource) {
+        ResourceRecord record = log.committed().node(node).resources().get(new ResourceId(resource));
+        return record != null
+                && record.certainlyInactive()
+                && record.history().values().stream().allMatch(OperationRecord::asExpected);
+    }
+
+    /** An operator moves a service without the cluster, if that runs on one other machine. */
+    public void moveService(NodeId node, String resource) {
+        List<Machine> sources =
+                machines().stream().filter(machine -> machine.runs(resource)).toList();
+        if (sources.size() == 1 && machine(node).power && !machine(node).runs(resource)) {
+            Machine.Service service = sources.getFirst().services.get(resource);
+            endService(sources.getFirst().node, resource, "was moved by hand");
+            machine(node).services.put(resource, service);
+        }
     }
 
     /** An operator repairs the machine and its cables, and starts what is not running. No outlet is switched on. */

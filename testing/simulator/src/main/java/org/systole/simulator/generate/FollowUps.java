@@ -5,6 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.systole.api.model.NodeId;
 import org.systole.simulator.check.Resource;
+import org.systole.simulator.cluster.ObservedCluster;
 
 /** What commonly happens next, whichever kinds of event the story uses. */
 final class FollowUps {
@@ -24,7 +25,10 @@ final class FollowUps {
 
     static Optional<String> after(String previous, Moment moment) {
         if (HOLD.matcher(previous).matches()) {
-            return Optional.of(workOnANode(moment));
+            return moveByHand(moment).or(() -> Optional.of(workOnANode(moment)));
+        }
+        if (previous.startsWith("move-by-hand ")) {
+            return Optional.of(moment.confirmedChange("systole maintenance off"));
         }
         Matcher restart = RESTART.matcher(previous);
         if (restart.matches() && moment.cluster.isBusy()) {
@@ -77,6 +81,22 @@ final class FollowUps {
                 "systole resource refresh " + fault[2],
                 "systole resource refresh",
                 fault[0].equals("fail") ? "systole resource restart " + fault[2] : "systole maintenance on"));
+    }
+
+    /** Without the cluster, an operator moves a service to a node that the cluster can probe. */
+    private static Optional<String> moveByHand(Moment moment) {
+        ObservedCluster cluster = moment.cluster;
+        if (cluster.setup().isReal()
+                || cluster.isBusy()
+                || !moment.configured.is("maintenance-mode")
+                || !cluster.nodes().stream().allMatch(cluster::isSettled)
+                || moment.dice.chance(0.5)) {
+            return Optional.empty();
+        }
+        return moment.running()
+                .flatMap(instance -> moment.node(node -> !cluster.machine(node).runs(instance.resource())
+                                && moment.simulated().hasFoundStopped(node, instance.resource()))
+                        .map(node -> "move-by-hand " + node + " " + instance.resource()));
     }
 
     /** An operator holds resources in order to work on a machine, and that can go wrong. */

@@ -190,6 +190,7 @@ public final class Faults {
             cluster.machine(given.node()).faults.withoutInterpreter.add(given.text(1));
         });
         add("start-by-hand NODE RESOURCE", (cluster, given) -> cluster.startService(given.node(), given.text(1)));
+        add("move-by-hand NODE RESOURCE", (cluster, given) -> cluster.moveService(given.node(), given.text(1)));
         add("hang-checks NODE", (cluster, given) -> cluster.machine(given.node()).faults.checksHang = true);
         add("undeploy NODE", (cluster, given) -> {
             cluster.machine(given.node()).faults.undeployed = true;

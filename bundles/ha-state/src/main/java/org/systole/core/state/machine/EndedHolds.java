@@ -1,0 +1,96 @@
+package org.systole.core.state.machine;
+
+import java.util.List;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.view.resource.Resource;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.Entry;
+import org.systole.core.state.LogLevel;
+import org.systole.core.state.NodeAttributes;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.state.operation.ResourceRecord;
+
+/**
+ * An operator may start a resource by hand while it is unmanaged or in maintenance. When that hold ends, the records
+ * that call it stopped are discarded, so it is probed on those nodes before it can start anywhere.
+ */
+final class EndedHolds {
+    private static final String MAINTENANCE = "maintenance";
+
+    private final ClusterState state;
+    private final List<NodeRecord> nodesInMaintenance;
+
+    private EndedHolds(ClusterState state) {
+        this.state = state;
+        this.nodesInMaintenance = state.nodes().values().stream()
+                .filter(node -> NodeAttributes.isTrue(state, node.node(), MAINTENANCE))
+                .toList();
+    }
+
+    static ClusterState settled(ClusterState before, ClusterState after, Entry entry) {
+        if (before.level() < LogLevel.PROBES_AFTER_HOLDS || (after.resolvesLike(before) && !namesMaintenance(entry))) {
+            return after;
+        }
+        EndedHolds earlier = new EndedHolds(before);
+        EndedHolds now = new EndedHolds(after);
+        return earlier.holdsAny() ? after.mapNodes(node -> now.released(node, earlier)) : after;
+    }
+
+    private static boolean namesMaintenance(Entry entry) {
+        return switch (entry) {
+            case Entry.SetAttribute one -> one.name().equals(MAINTENANCE);
+            case Entry.SetAttributes several -> several.all().stream().anyMatch(EndedHolds::namesMaintenance);
+            default -> false;
+        };
+    }
+
+    private boolean holdsAny() {
+        return state.options().maintenance()
+                || !nodesInMaintenance.isEmpty()
+                || state.view().resources().stream()
+                        .flatMap(Resource::primitives)
+                        .anyMatch(primitive -> isUnmanaged(primitive.id()));
+    }
+
+    private NodeRecord released(NodeRecord node, EndedHolds earlier) {
+        NodeRecord next = node;
+        for (var entry : node.resources().entrySet()) {
+            ResourceId resource = entry.getKey();
+            if (node.online()
+                    && isOnlyStopped(entry.getValue())
+                    && earlier.holds(resource, node)
+                    && !holds(resource, node)) {
+                next = next.without(resource);
+            }
+        }
+        return next;
+    }
+
+    /** A recorded failure stays until a cleanup, which probes too. */
+    private static boolean isOnlyStopped(ResourceRecord record) {
+        return record.certainlyInactive()
+                && record.pending().isEmpty()
+                && record.lockedSince() == 0
+                && !record.isFenceDevice()
+                && record.history().values().stream().noneMatch(History::isFailure);
+    }
+
+    private boolean holds(ResourceId resource, NodeRecord node) {
+        return state.options().maintenance()
+                || isUnmanaged(resource)
+                || nodesInMaintenance.stream()
+                        .anyMatch(held -> held.node().equals(node.node()) || mayRun(resource, held));
+    }
+
+    private boolean isUnmanaged(ResourceId resource) {
+        return state.facts()
+                .primitive(resource)
+                .filter(primitive -> !primitive.managed() || primitive.maintenance())
+                .isPresent();
+    }
+
+    private static boolean mayRun(ResourceId resource, NodeRecord node) {
+        ResourceRecord record = node.resources().get(resource);
+        return record != null && record.mayRun();
+    }
+}

@@ -1,0 +1,8 @@
+# The end of the hold probes the other nodes, so the service is not started a second time.
+seed 1
+configure stonith create power simulated pcmk_host_check=none
+configure resource create r0 ocf:sim:Service op monitor interval=4s
+configure constraint location r0 prefers node1=50
+idle: root@node2$ systole resource unmanage r0
+idle: move-by-hand node3 r0
+then: root@node2$ systole resource manage r0
