@@ -201,10 +201,19 @@ public final class MembershipDecisions {
 
     public List<String> problems() {
         return known.state.nodes().values().stream()
-                .filter(record -> UnprovenReboots.isWaiting(known.state, known.view, record))
-                .map(record -> record.node() + " joins only after it has been fenced: it was running resources, and"
-                        + " its reboot cannot be told from a copy of its machine. If it has rebooted, you can run:"
-                        + " systole fence confirm " + record.node() + " --is-off")
+                .flatMap(record -> whyKeptOut(record).stream())
                 .toList();
+    }
+
+    private Optional<String> whyKeptOut(NodeRecord record) {
+        if (UnprovenReboots.isWaiting(known.state, known.view, record)) {
+            return Optional.of(record.node() + " joins only after it has been fenced: it was running resources, and"
+                    + " its reboot cannot be told from a copy of its machine. If it has rebooted, you can run:"
+                    + " systole fence confirm " + record.node() + " --is-off");
+        }
+        return Optional.ofNullable(known.view.members().get(record.node()))
+                .filter(present -> present.boot().equals(record.barredBoot()))
+                .map(_ -> record.node() + " still runs although it was fenced or confirmed to be down. It joins only"
+                        + " after a reboot of its machine.");
     }
 }
