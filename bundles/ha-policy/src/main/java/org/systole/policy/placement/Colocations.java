@@ -199,13 +199,27 @@ final class Colocations {
             return;
         }
         List<NodeStatus> places = places(link);
-        for (NodeStatus place : pairs(link) ? compatibleInstance(link, places, alone) : places) {
+        for (NodeStatus place :
+                pairs(link) ? compatibleInstance(link, places, alone) : bestLast(link, places, scores)) {
             int[] wished = scores.clone();
             near(link, List.of(place), wished);
             if (attraction.possible(wished)) {
                 System.arraycopy(wished, 0, scores, 0, scores.length);
             }
         }
+    }
+
+    /** The last wish is the one that is dropped. That must not depend on the numbers of the instances, which change. */
+    private List<NodeStatus> bestLast(ResolvedColocation link, List<NodeStatus> places, int[] scores) {
+        if (!link.apart() || !snapshot.origin().staysWithoutStickiness()) {
+            return places;
+        }
+        return places.stream()
+                .sorted(Comparator.comparingInt((NodeStatus node) -> scores[node.index()])
+                        .thenComparing(node -> link.dependent().active().stream()
+                                .anyMatch(state -> state.node().equals(node.id())))
+                        .thenComparing(NodeStatus::id, Comparator.reverseOrder()))
+                .toList();
     }
 
     /** A requested restart is recorded only until its start begins. */
