@@ -75,6 +75,24 @@ class ForecastCommandsTest {
     }
 
     @Test
+    void aStartIsUncertainWhileItsProbesAreOutstanding() {
+        String dryRun = "systole resource enable db --dry-run";
+        String created = WEB + """
+                setup slow-agents node3 probe
+                idle: root@node1$ systole resource create db ocf:sim:Service meta target-role=Stopped
+                """;
+        List<String> trace = new ArrayList<>();
+
+        Run.of(
+                Story.parse(
+                        (created + "probe +1ms: root@node1$ " + dryRun).lines().toList()),
+                Optional.of(trace::add));
+
+        assertThat(trace).anyMatch(text -> text.contains("probes are outstanding, and may find that db already runs"));
+        assertThat(output(created, dryRun)).contains("start db on ").doesNotContain("is not known");
+    }
+
+    @Test
     void theLossOfANodeLeadsToItsFencingAndTheFailover() {
         assertThat(output(WEB, "systole simulate --node-fail node2"))
                 .containsSubsequence("fence node2 (reboot)", "start web on ", "web: node2 -> node")

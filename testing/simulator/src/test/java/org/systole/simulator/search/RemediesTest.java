@@ -53,6 +53,20 @@ class RemediesTest {
     }
 
     @Test
+    void aNodeThatRunsAfterItsFencingIsToldToReboot() {
+        play(WEB + """
+                idle: break-devices
+                then: isolate node3
+                then +20000ms: root@node1$ systole fence confirm node3 --is-off
+                then +2000ms: repair node3
+                then +5000ms: root@node1$ systole status
+                then: reset node3
+                """);
+
+        assertThat(output("systole status")).containsSubsequence("node3 still runs", "after a reboot of its machine");
+    }
+
+    @Test
     void aPausedLastVoterLeadsWithThePauseAndDoesNothing() {
         play(PAIR + """
                 idle: reset node2

@@ -71,6 +71,12 @@ final class AssumedAgents {
     /** The writers that have started again on the same node. */
     private final SortedSet<ResourceId> restarted = new TreeSet<>();
 
+    /** The resources whose probes were outstanding before the forecast, and that are not known to run. */
+    private final SortedSet<ResourceId> unprobed = new TreeSet<>();
+
+    /** Those of them that have started. */
+    private final SortedSet<ResourceId> startedUnprobed = new TreeSet<>();
+
     AssumedAgents(ClusterState initial) {
         this.initial = initial;
         this.withWriters = initial.nodes().values().stream()
@@ -118,6 +124,7 @@ final class AssumedAgents {
         };
         changed.put(key, after);
         followWriter(node, intent);
+        followProbe(intent);
         if (followsRace(state, intent)) {
             raced.add(intent.resource());
         }
@@ -129,6 +136,24 @@ final class AssumedAgents {
         }
         int found = after == Known.STOPPED ? NOT_RUNNING : after == Known.PROMOTED ? PROMOTED : 0;
         return new Event.Execution(false, OperationRecord.Ended.DONE, intent.isProbe() ? found : 0, "", 0);
+    }
+
+    private void followProbe(Intent intent) {
+        ResourceId resource = intent.resource();
+        if (intent.isProbe()
+                && wasUnprobed(initial.node(intent.node()), resource)
+                && !ranAtFirst(primitive(resource))) {
+            unprobed.add(resource);
+        } else if (intent.operation().equals("start") && unprobed.contains(resource)) {
+            startedUnprobed.add(resource);
+        }
+    }
+
+    private boolean wasUnprobed(NodeRecord node, ResourceId resource) {
+        ResourceRecord record = node.resources().get(resource);
+        return node.online()
+                && initial.facts().of(resource).filter(fact -> !fact.fencing()).isPresent()
+                && (record == null || record.known() == Known.UNHEARD || record.known() == Known.UNKNOWN);
     }
 
     private void followWriter(NodeRecord node, Intent intent) {
@@ -263,6 +288,9 @@ final class AssumedAgents {
         if (stoppedMeanwhile && !restarted.isEmpty()) {
             unknown.add("what stops depends on how long " + restarted.first()
                     + " takes to restart, and on the delay (dampen) of its attribute");
+        }
+        if (!startedUnprobed.isEmpty()) {
+            unknown.add("probes are outstanding, and may find that " + startedUnprobed.first() + " already runs");
         }
         if (!raced.isEmpty()) {
             unknown.add(Forecast.NODE_CHOICE + raced.first() + " depends on which agent writes its attribute first");
