@@ -153,7 +153,11 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
                 self, this::now, localCheck, requests::submit, services.timer(), TargetChecker.LIMIT));
         this.supervisor = services.add(new PluginSupervisor(
                 settings.base(), link, this::now, plugIns.registries(), () -> pluginFiles.get(), requests::submit));
-        services.add(new PluginFaults(self, plugIns.registries(), () -> pluginFiles.get()));
+        services.add(new PluginFaults(
+                self,
+                plugIns.registries(),
+                () -> pluginFiles.get(),
+                () -> now().state().configuration()));
 
         services.add(runtime.links().polling(requests::submit));
         this.hosting =

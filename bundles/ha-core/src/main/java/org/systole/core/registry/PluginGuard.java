@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.systole.core.registry.CallResult.End;
 import org.systole.support.DaemonThreads;
@@ -154,6 +155,11 @@ public final class PluginGuard {
     /** The failures of a service that was removed do not count against its successor. */
     void forget(Set<String> types) {
         failures.keySet().removeIf(target -> types.contains(target.type()));
+    }
+
+    /** No later call can end the failures for a resource, device or alert that does not exist. */
+    public void forgetSubjects(Predicate<String> isDeleted) {
+        failures.keySet().removeIf(target -> !target.subject().isEmpty() && isDeleted.test(target.subject()));
     }
 
     /** The calls that keep failing, and those that ignore their interrupt, as of {@link System#nanoTime}. */

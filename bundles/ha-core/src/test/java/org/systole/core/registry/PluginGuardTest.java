@@ -64,6 +64,19 @@ class PluginGuardTest {
         assertThat(Thread.currentThread().getContextClassLoader()).isSameAs(own);
     }
 
+    @Test
+    void aFaultEndsWithTheAlertThatItConcerns() {
+        for (int i = 0; i < 2 * PluginGuard.FAILURE_LIMIT; i++) {
+            call(i % 2 == 0 ? "kept" : "deleted", _ -> {
+                throw new AssertionError();
+            });
+        }
+
+        offers.guard().forgetSubjects("deleted"::equals);
+
+        assertThat(faults(Duration.ZERO)).singleElement().asString().startsWith("deliver for kept ");
+    }
+
     static Stream<Error> errors() {
         return Stream.of(new AssertionError("secret"), new InternalError("secret"), new StackOverflowError("secret"));
     }

@@ -8,6 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.boot.NodePlugins.Plugin;
+import org.systole.cib.Element;
+import org.systole.cib.InstanceIds;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.node.service.BackgroundTask;
@@ -24,9 +26,12 @@ public final class PluginFaults implements NodeServices.Service {
     private final NodeId self;
     private final List<Offers<?>> registries;
     private final PluginNames names;
+    private final Supplier<Element> configuration;
     private volatile List<Problem> problems = List.of();
 
-    public PluginFaults(NodeId self, List<Offers<?>> registries, Supplier<List<Plugin>> plugins) {
+    public PluginFaults(
+            NodeId self, List<Offers<?>> registries, Supplier<List<Plugin>> plugins, Supplier<Element> configuration) {
+        this.configuration = configuration;
         this.self = self;
         this.registries = registries;
         this.names = new PluginNames(plugins);
@@ -54,6 +59,7 @@ public final class PluginFaults implements NodeServices.Service {
     /** Returns whether to repeat it. */
     private boolean check() {
         registries.forEach(registry -> registry.guard().interruptOverdue());
+        registries.forEach(registry -> registry.guard().forgetSubjects(this::isDeleted));
         List<Problem> found = Stream.concat(
                         registries.stream().flatMap(registry -> registry.guard().faults(System.nanoTime()).stream()),
                         ThreadLeaks.find(registries).stream())
@@ -64,6 +70,11 @@ public final class PluginFaults implements NodeServices.Service {
                 .forEach(problem -> log.warn("SY-1621 {}", problem.cause()));
         problems = found;
         return !found.isEmpty() || isBusy() || ThreadLeaks.arePossible(registries);
+    }
+
+    private boolean isDeleted(String subject) {
+        String id = InstanceIds.withoutNumber(subject);
+        return !configuration.get().anyMatch(element -> element.id().equals(id));
     }
 
     private Problem problem(Fault fault) {
