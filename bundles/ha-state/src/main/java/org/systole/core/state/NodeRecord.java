@@ -194,6 +194,17 @@ public record NodeRecord(
         return drained() && incarnation.filter(life::equals).isPresent();
     }
 
+    /** Whether that boot was declared down, or belongs to another machine than the one that may still run resources. */
+    public boolean keepsOut(Incarnation candidate) {
+        return candidate.boot().equals(barredBoot) || (!isDownAndIdle() && isAnotherMachine(candidate));
+    }
+
+    public boolean isAnotherMachine(Incarnation candidate) {
+        return incarnation
+                .filter(recorded -> !recorded.uuid().equals(candidate.uuid()))
+                .isPresent();
+    }
+
     /** Whether it is down because a fencing was confirmed. After a fabric fencing it may still be running. */
     public boolean fenced() {
         return life == Life.DOWN && cause() == StateCause.FENCED;

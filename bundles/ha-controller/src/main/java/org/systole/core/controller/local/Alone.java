@@ -492,8 +492,12 @@ public final class Alone {
         participant.monitors().useFork(Optional.of(fork));
     }
 
-    /** Without a majority nobody can record that this node is drained; it may leave once nothing runs here. */
+    /** No drain is recorded without a majority, or for a process that is kept out. It leaves when it has finished. */
     public Optional<String> mayLeave() {
+        if (drain && known.inMajority() && known.me().keepsOut(known.incarnation)) {
+            return Optional.of("it is not a member: this boot was declared down, or another machine has its name")
+                    .filter(_ -> !executes() && !participant.executes());
+        }
         boolean canStop = leaves() && !known.inMajority() && running.isEmpty();
         boolean idle = fork == null || fork.node(known.self()).idle() || fork == onlyUnmanagedIn;
         return canStop && idle

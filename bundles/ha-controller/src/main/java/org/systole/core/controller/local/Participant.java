@@ -490,10 +490,6 @@ public final class Participant {
         if (draining && !known.inMajority() && known.inMaintenance() && !executes() && !promise.mayBePublished()) {
             return Optional.of("shut down in maintenance mode without quorum; its resources keep running");
         }
-        // The cluster records nothing more for a boot that it has declared down.
-        if (draining && known.incarnation.boot().equals(me.barredBoot()) && !executes()) {
-            return Optional.of("it was declared down in this boot, and can join only after a reboot");
-        }
         return me.drained(known.incarnation) && !isNeeded() ? Optional.of("drained") : Optional.empty();
     }
 

@@ -55,7 +55,7 @@ public final class MembershipDecisions {
         }
         if (Return.isOpen(known.state, node, incarnation)) {
             propose(node, new Entry.Joined(known.leadership.term(), node, incarnation, known.at()));
-        } else if (record.online() && isAnotherMachine(record, incarnation)) {
+        } else if (record.online() && record.isAnotherMachine(incarnation)) {
             declareLost(record, "is absent, and another machine has started under its name", false);
         } else if (record.online() && mayBeCopy) {
             postpone(node, Kind.WORKER_CONNECTING, workers.reconnectUntil(), "workers may still connect");
@@ -185,18 +185,11 @@ public final class MembershipDecisions {
         boolean older = record.incarnation()
                 .filter(recorded -> isAtLeast(recorded, incarnation))
                 .isPresent();
-        boolean nameInUse = !record.isDownAndIdle() && isAnotherMachine(record, incarnation);
-        return !older && !nameInUse && !incarnation.boot().equals(record.barredBoot());
+        return !older && !record.keepsOut(incarnation);
     }
 
     private static boolean isAtLeast(Incarnation one, Incarnation other) {
         return one.uuid().equals(other.uuid()) && one.counter() >= other.counter();
-    }
-
-    private static boolean isAnotherMachine(NodeRecord record, Incarnation incarnation) {
-        return record.incarnation()
-                .filter(recorded -> !recorded.uuid().equals(incarnation.uuid()))
-                .isPresent();
     }
 
     public List<String> problems() {
