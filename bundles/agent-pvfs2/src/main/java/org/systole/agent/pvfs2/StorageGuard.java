@@ -43,13 +43,18 @@ final class StorageGuard implements AutoCloseable {
         return pause.server().equals(server);
     }
 
-    /** A probe and a command that calls the agent itself change nothing, and leave errors for the node to find. */
+    /** A probe and a command that calls the agent itself change no disk, and leave errors for the node to find. */
     private static boolean onlyLooks(Request request) {
-        return request.probe() || Boolean.parseBoolean(request.meta().get(Request.ONCE));
+        return request.probe() || isFromCommand(request);
     }
 
+    private static boolean isFromCommand(Request request) {
+        return Boolean.parseBoolean(request.meta().get(Request.ONCE));
+    }
+
+    /** A probe begins it too, because no monitor follows in maintenance mode. */
     void beginWatching(Request request) {
-        if (watch.isEmpty() && !onlyLooks(request)) {
+        if (watch.isEmpty() && !isFromCommand(request)) {
             watch = Optional.of(SpaceWatch.start(config, pause, SpaceLeft.configuredReserve(request)));
         }
     }
@@ -70,7 +75,7 @@ final class StorageGuard implements AutoCloseable {
         beginWatching(request);
         OptionalLong reserve = SpaceLeft.configuredReserve(request);
         List<SpaceLeft> spaces = SpaceWatch.measure(config, reserve, limit);
-        if (!onlyLooks(request) && watch.orElseThrow().update(reserve, spaces, limit)) {
+        if (!isFromCommand(request) && watch.orElseThrow().update(reserve, spaces, limit)) {
             steps.note("resumed the server"); // one that was paused at its start has yet to listen
             deadline.within(limit.multipliedBy(3)).await(POLL, () -> hasPaused() || !isStarting(finder));
         }

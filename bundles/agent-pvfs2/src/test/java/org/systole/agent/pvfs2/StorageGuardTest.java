@@ -93,6 +93,19 @@ class StorageGuardTest {
         assertThat(next.monitor().reason()).isEmpty();
     }
 
+    /** In maintenance mode, no monitor follows the probe. */
+    @Test
+    void aProbeAfterARestartOfSystoleIsEnoughForThePause() throws Exception {
+        start("ext4");
+        disk.server.agent.deactivate();
+        AgentCalls next = new AgentCalls(new Pvfs2Agent(), calls.parameters());
+        assertThat(next.probe().status()).isEqualTo(Status.OK);
+
+        awaitPause(4500);
+
+        assertThat(next.probe().reason()).startsWith("the server is paused");
+    }
+
     @Test
     void aDiskThatFillsBeforeThePausePutsDataAtRisk() throws Exception {
         start("ext4");
