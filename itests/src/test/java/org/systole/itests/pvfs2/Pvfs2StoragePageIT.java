@@ -57,8 +57,16 @@ class Pvfs2StoragePageIT {
                     .containsPattern("label5\\s+-*S");
             assertThat(cluster.require("node1", "dumpe2fs -h $(findfs LABEL=label0) | grep 'Block count'"))
                     .isEqualTo(cluster.require("node1", "dumpe2fs -h $(findfs LABEL=label1) | grep 'Block count'"));
+            assertTheOldVolumeIsRetired();
             assertThat(cluster.fencings()).isEmpty();
         }
+    }
+
+    private void assertTheOldVolumeIsRetired() {
+        cluster.require(
+                "node1", "systole resource update pvfs2-virtual1-disk device=LABEL=label0 --yes; systole wait || true");
+        assertThat(cluster.require("node1", "systole status || true"))
+                .contains("the start of pvfs2-virtual1-server failed");
     }
 
     private String address(int server) {
