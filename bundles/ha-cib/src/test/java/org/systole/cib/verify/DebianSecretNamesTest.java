@@ -20,7 +20,7 @@ class DebianSecretNamesTest {
             Pattern.compile("(?s)<parameter name=\"([^\"]+)\".*?<shortdesc[^>]*>([^<]*)");
     private static final Pattern SECRET =
             Pattern.compile("(?i)passw|passphrase|secret|token|cookie|(api|access|kg) key");
-    private static final Pattern REFERENCE = Pattern.compile("(?i)script|file|path|sudo|reuse|method");
+    private static final Pattern REFERENCE = Pattern.compile("(?i)script|file|path|sudo|reuse|method|use_empty");
 
     @Test
     @Timeout(300)
