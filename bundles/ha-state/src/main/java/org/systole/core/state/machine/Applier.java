@@ -56,7 +56,7 @@ public class Applier implements Entry.Visitor<Applier.Applied> {
         }
         Applied applied = entry.accept(this);
         ClusterState next = LiveMigration.settled(state, applied.state(), entry.at(), strayDelivery());
-        next = EndedHolds.settled(state, next, entry);
+        next = EndedHolds.settled(state, next);
         next = settleSecrets(withGraceDeadline(state, RequestedRestarts.settled(next)));
         return new Applied(settlePlugins(settleLevel(next)), applied.verdict());
     }

@@ -4,7 +4,6 @@ import java.util.List;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.resource.Resource;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeAttributes;
 import org.systole.core.state.NodeRecord;
@@ -27,8 +26,9 @@ final class EndedHolds {
                 .toList();
     }
 
-    static ClusterState settled(ClusterState before, ClusterState after, Entry entry) {
-        if (before.level() < LogLevel.PROBES_AFTER_HOLDS || (after.resolvesLike(before) && !namesMaintenance(entry))) {
+    static ClusterState settled(ClusterState before, ClusterState after) {
+        if (before.level() < LogLevel.PROBES_AFTER_HOLDS
+                || (after.resolvesLike(before) && !changesHeldNode(before, after))) {
             return after;
         }
         EndedHolds earlier = new EndedHolds(before);
@@ -36,12 +36,12 @@ final class EndedHolds {
         return earlier.holdsAny() ? after.mapNodes(node -> now.released(node, earlier)) : after;
     }
 
-    private static boolean namesMaintenance(Entry entry) {
-        return switch (entry) {
-            case Entry.SetAttribute one -> one.name().equals(MAINTENANCE);
-            case Entry.SetAttributes several -> several.all().stream().anyMatch(EndedHolds::namesMaintenance);
-            default -> false;
-        };
+    /** A node also stops holding a resource when it is fenced or rebooted, or a probe finds that resource stopped. */
+    @SuppressWarnings("ReferenceEquality") // an entry keeps the records of the nodes that it does not concern
+    private static boolean changesHeldNode(ClusterState before, ClusterState after) {
+        return before.nodes().values().stream()
+                .filter(node -> node != after.nodes().get(node.node()))
+                .anyMatch(node -> NodeAttributes.isTrue(before, node.node(), MAINTENANCE));
     }
 
     private boolean holdsAny() {
@@ -66,10 +66,11 @@ final class EndedHolds {
         return next;
     }
 
-    /** A recorded failure stays until a cleanup, which probes too. */
+    /** A probe in progress may have looked too early. A recorded failure stays until a cleanup, which probes too. */
     private static boolean isOnlyStopped(ResourceRecord record) {
-        return record.certainlyInactive()
-                && record.pending().isEmpty()
+        return !record.mayRun()
+                && record.pending().stream()
+                        .allMatch(pending -> pending.intent().isProbe())
                 && record.lockedSince() == 0
                 && !record.isFenceDevice()
                 && record.history().values().stream().noneMatch(History::isFailure);
