@@ -128,7 +128,7 @@ public final class Sequence {
                     || !relation.firstAct().up()
                     || work.wants(relation.firstAct());
             for (int f : counts ? first.of(relation.firstAct()) : List.<Integer>of()) {
-                then.of(relation.thenAct()).forEach(t -> tie(relation, f, t));
+                then.of(relation.thenAct()).forEach(t -> tie(relation.mandatory(), f, t));
                 if (waivable) {
                     then.starts.forEach(t -> draft.waiveDuringFencing(f, t));
                 }
@@ -151,7 +151,7 @@ public final class Sequence {
                             .filter(f -> !goes)
                             .filter(f -> relation.firstAct() != Act.START
                                     || !clones.mayStopBefore(work, draft.action(f), relation.then(), draft.action(t)))
-                            .forEach(f -> tie(relation, t, f));
+                            .forEach(f -> tie(relation.bindsStops(), t, f));
                 }
             }
         }
@@ -189,8 +189,8 @@ public final class Sequence {
     }
 
     /** An optional order counts as long as both can be done (Pacemaker Explained, "Optional Ordering"). */
-    private void tie(Ordering relation, int first, int then) {
-        if (relation.mandatory()) {
+    private void tie(boolean mandatory, int first, int then) {
+        if (mandatory) {
             draft.orderMandatory(first, then);
         } else {
             draft.orderOptional(first, then);

@@ -67,4 +67,9 @@ public record Ordering(
     public boolean mandatory() {
         return kind == Order.Kind.MANDATORY;
     }
+
+    /** Whether the first cannot stop unless the second has. */
+    public boolean bindsStops() {
+        return mandatory() || renewal == Renewal.LEAVING;
+    }
 }
