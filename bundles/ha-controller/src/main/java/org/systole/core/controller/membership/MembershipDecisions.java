@@ -206,7 +206,7 @@ public final class MembershipDecisions {
         }
         return Optional.ofNullable(known.view.members().get(record.node()))
                 .filter(present -> present.boot().equals(record.barredBoot()))
-                .map(_ -> record.node() + " still runs although it was fenced or confirmed to be down. It joins only"
-                        + " after a reboot of its machine.");
+                .map(_ -> record.node() + " still runs although it was fenced or confirmed to be down, and so may"
+                        + " its resources. It joins only after a reboot of its machine.");
     }
 }
