@@ -199,8 +199,7 @@ final class Colocations {
             return;
         }
         List<NodeStatus> places = places(link);
-        for (NodeStatus place :
-                pairs(link) ? compatibleInstance(link, places, alone) : bestLast(link, places, scores)) {
+        for (NodeStatus place : pairs(link) ? compatibleInstance(link, places, alone) : ownNodeLast(link, places)) {
             int[] wished = scores.clone();
             near(link, List.of(place), wished);
             if (attraction.possible(wished)) {
@@ -209,16 +208,14 @@ final class Colocations {
         }
     }
 
-    /** The last wish is the one that is dropped. That must not depend on the numbers of the instances, which change. */
-    private List<NodeStatus> bestLast(ResolvedColocation link, List<NodeStatus> places, int[] scores) {
+    /** The last wish is the one that is dropped, so a running dependent stays however the instances are numbered. */
+    private List<NodeStatus> ownNodeLast(ResolvedColocation link, List<NodeStatus> places) {
         if (!link.apart() || !snapshot.origin().staysWithoutStickiness()) {
             return places;
         }
         return places.stream()
-                .sorted(Comparator.comparingInt((NodeStatus node) -> scores[node.index()])
-                        .thenComparing(node -> link.dependent().active().stream()
-                                .anyMatch(state -> state.node().equals(node.id())))
-                        .thenComparing(NodeStatus::id, Comparator.reverseOrder()))
+                .sorted(Comparator.comparing(node -> link.dependent().active().stream()
+                        .anyMatch(state -> state.node().equals(node.id()))))
                 .toList();
     }
 
