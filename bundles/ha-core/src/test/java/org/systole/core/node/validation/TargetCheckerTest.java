@@ -113,12 +113,21 @@ class TargetCheckerTest {
     }
 
     @Test
+    void aLossNamesTheTargetThatIsStillChecking() {
+        webOnN1(UNFENCED + resources(many(30) + WEB));
+        IntStream.range(0, 30).forEach(i -> cluster.runs("r" + i));
+        cluster.advance(2);
+
+        assertThat(status().ifLost("n1").summary()).matches("not known: n. has yet to probe and check .*");
+    }
+
+    @Test
     void aLossIsNotKnownToBeSurvivedUntilTheTargetHasCheckedAllResources() {
         webOnN1(UNFENCED + resources(many(30) + WEB));
         IntStream.range(1, 30).forEach(i -> cluster.runs("r" + i));
         cluster.advance(2);
         assertThat(status().health().problems()).anyMatch(problem -> problem.code() == ProblemCode.FAILOVER_UNCHECKED);
-        assertThat(status().ifLost("n1").summary()).matches("not known: n. has yet to probe and check .*");
+        assertThat(status().ifLost("n1").summary()).startsWith("not known: probes are outstanding");
         assertThat(evidence("n2")).contains("check UNKNOWN");
 
         cluster.advance(20);
