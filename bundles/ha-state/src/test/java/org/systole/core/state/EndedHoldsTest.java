@@ -35,17 +35,6 @@ class EndedHoldsTest {
     }
 
     @Test
-    void aProbeThatBeganBeforeTheEndDoesNotCount() {
-        cluster.intent("monitor", "web", "n2");
-        maintenance("n1", true);
-
-        maintenance("n1", false);
-
-        assertThat(cluster.node("n2").hasPendingOperations()).isFalse();
-        assertThat(cluster.known("web", "n2")).isEqualTo(Known.UNHEARD);
-    }
-
-    @Test
     void theHoldOfAnotherNodeConcernsOnlyThatNode() {
         maintenance("n2", true);
         maintenance("n2", false);

@@ -66,11 +66,10 @@ final class EndedHolds {
         return next;
     }
 
-    /** A probe in progress may have looked too early. A recorded failure stays until a cleanup, which probes too. */
+    /** A recorded failure stays until a cleanup, which probes too. An operation in progress must get its result. */
     private static boolean isOnlyStopped(ResourceRecord record) {
-        return !record.mayRun()
-                && record.pending().stream()
-                        .allMatch(pending -> pending.intent().isProbe())
+        return record.certainlyInactive()
+                && record.pending().isEmpty()
                 && record.lockedSince() == 0
                 && !record.isFenceDevice()
                 && record.history().values().stream().noneMatch(History::isFailure);
