@@ -108,6 +108,9 @@ public final class LogLevel {
     /** When maintenance or {@code is-managed=false} ends, a resource is probed where it is recorded as stopped. */
     public static final int PROBES_AFTER_HOLDS = 7;
 
+    /** When the parameters of a running resource change, it is probed where it is recorded as stopped. */
+    public static final int PROBES_AFTER_CHANGES = 7;
+
     /** What this version knows. Release 0.3.0 has level 6, so every new kind of entry or rule needs level 7. */
     public static final int NEWEST = 7;
 

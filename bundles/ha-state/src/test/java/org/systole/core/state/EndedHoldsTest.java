@@ -44,13 +44,26 @@ class EndedHoldsTest {
     }
 
     @Test
-    void aNodeThatStaysInMaintenanceKeepsItsRecordBecauseItCannotProbe() {
+    void aNodeThatStaysInMaintenanceIsProbedToo() {
         maintenance("n1", true);
         maintenance("n2", true);
         maintenance("n1", false);
 
-        assertThat(cluster.known("web", "n2")).isEqualTo(Known.STOPPED);
+        assertThat(cluster.known("web", "n2")).isEqualTo(Known.UNHEARD);
         assertThat(cluster.known("web", "n3")).isEqualTo(Known.UNHEARD);
+    }
+
+    @Test
+    void aProbeInProgressIsRepeatedUnlessItFindsTheResource() {
+        maintenance("n1", true);
+        cluster.intent("monitor", "web", "n2").intent("monitor", "web", "n3");
+        maintenance("n1", false);
+
+        cluster.restored().result("web", "n2", 7).result("web", "n3", 0);
+
+        assertThat(cluster.known("web", "n2")).isEqualTo(Known.UNHEARD);
+        assertThat(cluster.known("web", "n3")).isEqualTo(Known.STARTED);
+        assertThat(cluster.absent("web", "n2").known("web", "n2")).isEqualTo(Known.STOPPED);
     }
 
     @Test

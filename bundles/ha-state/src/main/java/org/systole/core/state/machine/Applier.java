@@ -410,7 +410,8 @@ public class Applier implements Entry.Visitor<Applier.Applied> {
         ResourceFacts facts = next.facts();
         next = next.withFiles(
                 next.files().readBy(reader -> facts.primitive(reader).isPresent()));
-        return new Applied(forgetOrphans(markNewResources(ShutdownLocks.configured(next))), Verdict.DONE);
+        next = ChangedParameters.configured(state, markNewResources(ShutdownLocks.configured(next)));
+        return new Applied(forgetOrphans(next), Verdict.DONE);
     }
 
     protected ClusterState markNewResources(ClusterState next) {

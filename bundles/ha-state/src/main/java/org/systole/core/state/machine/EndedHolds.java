@@ -11,7 +11,8 @@ import org.systole.core.state.operation.ResourceRecord;
 
 /**
  * An operator may start a resource by hand while it is unmanaged or in maintenance. When that hold ends, the records
- * that call it stopped are discarded, so it is probed on those nodes before it can start anywhere.
+ * that call it stopped are discarded, so it is probed on those nodes before it can start anywhere. A probe in progress
+ * may have looked too early, so it is repeated.
  */
 final class EndedHolds {
     private static final String MAINTENANCE = "maintenance";
@@ -56,30 +57,28 @@ final class EndedHolds {
         NodeRecord next = node;
         for (var entry : node.resources().entrySet()) {
             ResourceId resource = entry.getKey();
-            if (node.online()
-                    && isOnlyStopped(entry.getValue())
-                    && earlier.holds(resource, node)
-                    && !holds(resource, node)) {
-                next = next.without(resource);
+            ResourceRecord record = entry.getValue();
+            boolean stopped = History.saysOnlyStopped(record);
+            if (node.online() && (stopped || record.isProbing()) && isReleased(resource, node, earlier)) {
+                next = stopped ? next.without(resource) : next.with(resource, record.withOutdatedProbe());
             }
         }
         return next;
     }
 
-    /** A recorded failure stays until a cleanup, which probes too. An operation in progress must get its result. */
-    private static boolean isOnlyStopped(ResourceRecord record) {
-        return record.certainlyInactive()
-                && record.pending().isEmpty()
-                && record.lockedSince() == 0
-                && !record.isFenceDevice()
-                && record.history().values().stream().noneMatch(History::isFailure);
+    /** A resource that is managed again is also probed on the nodes that stay in maintenance. */
+    private boolean isReleased(ResourceId resource, NodeRecord node, EndedHolds earlier) {
+        return !holds(resource) && (earlier.holds(resource) || (earlier.holds(node) && !holds(node)));
     }
 
-    private boolean holds(ResourceId resource, NodeRecord node) {
+    private boolean holds(NodeRecord node) {
+        return nodesInMaintenance.stream().anyMatch(held -> held.node().equals(node.node()));
+    }
+
+    private boolean holds(ResourceId resource) {
         return state.options().maintenance()
                 || isUnmanaged(resource)
-                || nodesInMaintenance.stream()
-                        .anyMatch(held -> held.node().equals(node.node()) || mayRun(resource, held));
+                || nodesInMaintenance.stream().anyMatch(held -> mayRun(resource, held));
     }
 
     private boolean isUnmanaged(ResourceId resource) {

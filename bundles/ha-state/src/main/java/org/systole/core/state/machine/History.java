@@ -92,7 +92,26 @@ public class History {
             settleNotRun(result, record);
         } else {
             settleIntent(result, record, record.pending().get().intent());
+            if (record.hasOutdatedProbe()) {
+                repeatIfStopped(result.resource());
+            }
         }
+    }
+
+    private void repeatIfStopped(ResourceId resource) {
+        ResourceRecord record = node.resources().get(resource);
+        if (record != null && saysOnlyStopped(record)) {
+            node = node.without(resource);
+        }
+    }
+
+    /** Whether a probe can replace the record. A failure stays until a cleanup, and an operation needs its result. */
+    static boolean saysOnlyStopped(ResourceRecord record) {
+        return record.certainlyInactive()
+                && record.pending().isEmpty()
+                && record.lockedSince() == 0
+                && !record.isFenceDevice()
+                && record.history().values().stream().noneMatch(History::isFailure);
     }
 
     private void refuse(Entry.Result result, String why) {
@@ -131,6 +150,10 @@ public class History {
     private void settleIntent(Entry.Result result, ResourceRecord record, Intent intent) {
         OperationRecord line = StrayDelivery.judged(record, line(result, intent, ended(result), result.rc()));
         boolean failed = isFailure(line);
+        if (failed && intent.isProbe() && record.awaitsProbeOfChange() && !newResources.contains(result.resource())) {
+            recordAsStopped(result, record, intent);
+            return;
+        }
         if (failed && record.known() == Known.UNHEARD && MissingSecrets.isProbeWithoutSecret(state, intent)) {
             newResources = newResources.including(result.resource()); // a stop would fail too, and fence the node
         }
@@ -195,8 +218,12 @@ public class History {
         }
         newResources = newResources.withProbe(
                 id, node.node(), Optional.of(result.reason().isBlank() ? "exit code " + result.rc() : result.reason()));
+        recordAsStopped(result, record, intent);
+    }
+
+    private void recordAsStopped(Entry.Result result, ResourceRecord record, Intent intent) {
         put(
-                id,
+                result.resource(),
                 record.settled(
                         Known.STOPPED,
                         result.intent(),

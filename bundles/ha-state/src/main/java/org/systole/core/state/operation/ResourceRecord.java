@@ -18,7 +18,8 @@ import org.systole.cib.view.resource.Definition;
  *
  * @param agent {@code class:provider:type} or {@code class:type} it was operated with
  * @param known what the settled operations say
- * @param last the newest settled intent; in a {@link Known#STRAY} record, the {@code migrate_to} that did not succeed
+ * @param last the newest settled intent; in a {@link Known#STRAY} record, the {@code migrate_to} that did not succeed;
+ *     while an outdated probe is pending, that probe
  * @param pending an intent whose outcome is not known; while there is one, the resource is possibly active
  * @param history lines by their id in the operation history, such as {@code web_last_0}
  * @param definition what it was started with, or found with, and is watched and stopped with; empty while it does not
@@ -91,6 +92,32 @@ public record ResourceRecord(
     /** Whether a start is pending. */
     public boolean isStarting() {
         return pending.filter(p -> p.intent().operation().equals("start")).isPresent();
+    }
+
+    /** Whether a probe is pending. */
+    public boolean isProbing() {
+        return pending.filter(p -> p.intent().isProbe()).isPresent();
+    }
+
+    /** The same, but the pending probe proves nothing if it finds the resource stopped. */
+    public ResourceRecord withOutdatedProbe() {
+        IntentId probe = pending.orElseThrow().id();
+        return known == Known.STRAY
+                ? this
+                : new ResourceRecord(agent, known, probe, pending, history, definition, lockedSince, claim);
+    }
+
+    public boolean hasOutdatedProbe() {
+        return isProbing() && last.equals(pending.orElseThrow().id());
+    }
+
+    /** The record of a stopped resource that is to be probed with new parameters. */
+    public ResourceRecord awaitingProbeOfChange() {
+        return new ResourceRecord(agent, Known.UNHEARD, last, Optional.empty(), new TreeMap<>());
+    }
+
+    public boolean awaitsProbeOfChange() {
+        return known == Known.UNHEARD && !last.equals(IntentId.NONE) && !hasOutdatedProbe();
     }
 
     /** Nothing known yet in this boot. */
