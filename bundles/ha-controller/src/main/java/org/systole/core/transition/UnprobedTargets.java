@@ -2,14 +2,19 @@ package org.systole.core.transition;
 
 import java.util.ArrayDeque;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.ClusterState;
@@ -21,47 +26,62 @@ import org.systole.policy.Plan;
 
 /**
  * The scheduler assumes that a node which has just joined can run everything. A healthy service keeps running until its
- * target has reported its agents and probed it, because it may otherwise have to start again where it was.
+ * target has reported its agents and probed it, because it may otherwise have to start again where it was. It also
+ * keeps running during its probes on other nodes, for which its start would wait.
  */
 final class UnprobedTargets {
     private UnprobedTargets() {}
 
+    record Probe(ResourceId resource, NodeId node) {}
+
     /**
-     * The steps that must wait, by id, each with the start for which it waits.
+     * The steps that must wait, by id, each with the probe for which it waits.
      *
      * @param due the operations that begin now; a probe that is not among them may itself be waiting for a stop
      */
-    static SortedMap<Integer, Action.ResourceAction> postponed(Plan plan, ClusterState state, List<Intent> due) {
-        Set<Map.Entry<ResourceId, NodeId>> probed = new LinkedHashSet<>();
-        due.stream().filter(Intent::isProbe).forEach(probe -> probed.add(Map.entry(probe.resource(), probe.node())));
-        plan.steps().stream()
-                .filter(Plan.Step::inFlight)
-                .flatMap(step -> action(step, Operation.PROBE).stream())
-                .forEach(probe -> probed.add(Map.entry(probe.resource(), probe.node())));
-        List<Plan.Step> starts = plan.steps().stream()
-                .filter(step -> start(step)
-                        .filter(start -> state.node(start.node()).agents().isEmpty()
-                                || probed.contains(Map.entry(start.resource(), start.node())))
-                        .isPresent())
-                .toList();
-        SortedMap<Integer, Action.ResourceAction> postponed = new TreeMap<>();
+    static SortedMap<Integer, Probe> postponed(Plan plan, ClusterState state, List<Intent> due) {
+        Map<ResourceId, SortedSet<NodeId>> probing = new LinkedHashMap<>();
+        Stream.concat(
+                        due.stream().filter(Intent::isProbe).map(probe -> new Probe(probe.resource(), probe.node())),
+                        plan.steps().stream()
+                                .filter(Plan.Step::inFlight)
+                                .flatMap(step -> action(step, Operation.PROBE).stream())
+                                .map(probe -> new Probe(probe.resource(), probe.node())))
+                .forEach(probe -> probing.computeIfAbsent(probe.resource(), _ -> new TreeSet<>())
+                        .add(probe.node()));
+        SortedMap<Integer, Probe> starts = new TreeMap<>();
+        plan.steps()
+                .forEach(step -> start(step)
+                        .flatMap(start -> awaited(
+                                start, state, probing.getOrDefault(start.resource(), Collections.emptySortedSet())))
+                        .ifPresent(probe -> starts.put(step.id(), probe)));
+        SortedMap<Integer, Probe> postponed = new TreeMap<>();
         if (!starts.isEmpty() && onlyMoves(plan, state)) {
             BitSet visited = new BitSet();
-            for (Plan.Step start : starts) {
-                Deque<Integer> earlier = new ArrayDeque<>(start.after());
+            starts.forEach((start, probe) -> {
+                Deque<Integer> earlier =
+                        new ArrayDeque<>(plan.steps().get(start).after());
                 while (!earlier.isEmpty()) {
                     Plan.Step step = plan.steps().get(earlier.pop());
                     if (!visited.get(step.id())) {
                         visited.set(step.id());
                         earlier.addAll(step.after());
                         action(step, Operation.STOP, Operation.DEMOTE, Operation.MIGRATE_TO)
-                                .ifPresent(_ ->
-                                        postponed.put(step.id(), start(start).orElseThrow()));
+                                .ifPresent(_ -> postponed.put(step.id(), probe));
                     }
                 }
-            }
+            });
         }
         return postponed;
+    }
+
+    private static Optional<Probe> awaited(Action.ResourceAction start, ClusterState state, SortedSet<NodeId> probing) {
+        if (state.node(start.node()).agents().isEmpty() || probing.contains(start.node())) {
+            return Optional.of(new Probe(start.resource(), start.node()));
+        }
+        return probing.isEmpty() || !state.facts().exclusive(start.resource())
+                ? Optional.empty()
+                : Optional.of(new Probe(start.resource(), probing.first()));
     }
 
     /** A required stop can depend on any other, so nothing is postponed during a recovery, a shutdown or a stop. */

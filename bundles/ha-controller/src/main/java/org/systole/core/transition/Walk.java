@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.systole.api.agent.AgentTemplate;
 import org.systole.api.model.NodeId;
@@ -164,12 +165,12 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The probes of a plan on other nodes than this one. */
-    public static List<Integer> remoteProbes(Plan plan, NodeId self) {
+    /** The steps of a plan that are such probes. */
+    public static List<Integer> probes(Plan plan, Predicate<Action.ResourceAction> selected) {
         return plan.steps().stream()
                 .filter(step -> step.action() instanceof Action.ResourceAction action
                         && action.operation() == Action.Operation.PROBE
-                        && !action.node().equals(self))
+                        && selected.test(action))
                 .map(Plan.Step::id)
                 .toList();
     }
@@ -236,15 +237,15 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
                     });
         }
 
-        void postpone(int id, Action.ResourceAction start) {
+        void postpone(int id, UnprobedTargets.Probe probe) {
             Action.ResourceAction stop =
                     (Action.ResourceAction) plan.steps().get(id).action();
             String name = stop.operation().key();
             if (intents.removeIf(intent -> intent.resource().equals(stop.resource())
                     && intent.node().equals(stop.node())
                     && intent.operation().equals(name))) {
-                waiting.add(name + " of " + stop.resource() + " on " + stop.node() + " is waiting: " + start.node()
-                        + " has not probed " + start.resource() + " yet");
+                waiting.add(name + " of " + stop.resource() + " on " + stop.node() + " is waiting: " + probe.node()
+                        + " has not probed " + probe.resource() + " yet");
             }
         }
 

@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.InstanceIds;
 import org.systole.core.controller.event.Effect;
@@ -442,10 +443,10 @@ public final class Alone {
     }
 
     private void walk(Plan plan) {
-        SortedSet<org.systole.api.model.NodeId> self = new TreeSet<>(List.of(known.self()));
+        SortedSet<NodeId> self = new TreeSet<>(List.of(known.self()));
         SortedSet<Integer> skipped = Walk.notices(plan);
         if (!keepsResources) {
-            skipped.addAll(Walk.remoteProbes(plan, known.self()));
+            skipped.addAll(Walk.probes(plan, probe -> !probes(probe.node(), probe.resource())));
         }
         List<Intent> intents = Walk.of(plan, skipped, fork, self, known.brain, known.at()).intents().stream()
                 .filter(i -> i.node().equals(known.self()) && allowed(i))
@@ -458,12 +459,19 @@ public final class Alone {
     }
 
     private boolean allowed(Intent intent) {
-        // A cleanup just before the loss of quorum may have erased the record of a resource that runs here.
-        boolean probe = intent.isProbe() && !keepsResources && lastRan.contains(intent.resource());
+        boolean probe = intent.isProbe() && !keepsResources && probes(intent.node(), intent.resource());
         boolean recovery = intent.operation().equals("start")
                 && ours.contains(intent.resource())
                 && known.me().online();
         return intent.operation().equals("stop") || intent.operation().equals("demote") || recovery || probe;
+    }
+
+    /**
+     * A cleanup just before the loss of quorum may have erased the record of a resource that runs here. No other probe
+     * is carried out, so no stop may wait for one.
+     */
+    private boolean probes(NodeId node, ResourceId resource) {
+        return node.equals(known.self()) && lastRan.contains(resource);
     }
 
     private void begin(List<Intent> intents, long index) {
