@@ -234,7 +234,14 @@ final class AssumedAgents {
                 () -> unobserved.add(resource));
     }
 
-    boolean ranAtFirst(ResourceId resource) {
+    /** Whether it ran at the beginning, or had failed and was not stopped yet. */
+    boolean wasActive(ResourceId resource) {
+        return initial.nodes().values().stream()
+                .map(node -> node.resources().get(resource))
+                .anyMatch(record -> record != null && record.mayRun());
+    }
+
+    private boolean ranAtFirst(ResourceId resource) {
         return initial.nodes().values().stream().anyMatch(node -> initialRole(node, resource) == Known.STARTED);
     }
 

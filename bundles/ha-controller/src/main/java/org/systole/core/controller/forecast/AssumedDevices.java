@@ -10,10 +10,14 @@ import org.systole.core.state.ClusterState;
 final class AssumedDevices {
     private AssumedDevices() {}
 
-    /** A fencing succeeds, unless it has already failed. A worker that is only being declared is expected to join. */
-    static boolean canFence(ClusterState now, NodeId target) {
+    /**
+     * A fencing, or else an unfencing, succeeds unless it has already failed. A worker that is only being declared is
+     * expected to join.
+     */
+    static boolean succeeds(ClusterState now, NodeId target, boolean cuts) {
         return now.nodes().containsKey(target)
-                && now.fencing().demand(target).stream().allMatch(demand -> demand.tries() == 0);
+                && now.fencing().demand(target).stream()
+                        .noneMatch(demand -> demand.cuts() == cuts && demand.tries() > 0);
     }
 
     /** Why a fencing that is assumed to succeed may fail. */

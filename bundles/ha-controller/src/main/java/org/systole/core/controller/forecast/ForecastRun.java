@@ -381,7 +381,7 @@ final class ForecastRun {
 
     private void takeOver(NodeId node, Effect.TakeOver effect) {
         if (effect.step() instanceof TakeoverStep.PowerOff off
-                && !AssumedDevices.canFence(initial, off.order().target())) {
+                && !AssumedDevices.succeeds(initial, off.order().target(), true)) {
             return;
         }
         tell(node, new Event.Submitted(effect.ticket(), new Submission(Submission.How.ACCEPTED, "")));
@@ -437,7 +437,7 @@ final class ForecastRun {
     private boolean endFencings() {
         Optional<Fencing> next = state.fencings().values().stream()
                 .filter(attempt -> leader.isPresent() && view.members().containsKey(attempt.executor()))
-                .filter(attempt -> AssumedDevices.canFence(initial, attempt.target()))
+                .filter(attempt -> AssumedDevices.succeeds(initial, attempt.target(), attempt.cuts()))
                 .findFirst();
         next.ifPresent(attempt -> {
             if (attempt.cuts() && doubt.isEmpty()) {
@@ -558,7 +558,7 @@ final class ForecastRun {
             unknown.add("capacity is scarce, and a plan that is made during the moves may fill the nodes differently");
         }
         LastResortRecovery.retried(steps.latest(), state).stream()
-                .filter(id -> leader.isPresent() && agents.ranAtFirst(AssumedAgents.primitive(id)))
+                .filter(id -> leader.isPresent() && agents.wasActive(AssumedAgents.primitive(id)))
                 .findFirst()
                 .ifPresent(id -> unknown.add("the cluster may retry " + id + " on a node from which failures ban it"));
         if (!settled) {

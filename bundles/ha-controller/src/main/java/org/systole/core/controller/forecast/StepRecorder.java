@@ -131,7 +131,7 @@ final class StepRecorder {
         for (Plan.Step step : left) {
             if (step.action() instanceof Action.Fence fence && initial.nodes().containsKey(fence.node())) {
                 fencings.put(step.id(), steps.size());
-                String obstacle = AssumedDevices.canFence(initial, fence.node())
+                String obstacle = AssumedDevices.succeeds(initial, fence.node(), fence.cuts())
                         ? obstacle(step, waits.get(), fence.node())
                         : "an attempt to fence " + fence.node() + " has failed; see systole fence history";
                 add(steps, fence, obstacle, step.reason());
