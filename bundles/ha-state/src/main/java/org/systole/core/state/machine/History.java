@@ -124,7 +124,7 @@ public class History {
      */
     private void settleNotRun(Entry.Result result, ResourceRecord record) {
         Intent intent = record.pending().orElseThrow().intent();
-        boolean unheard = intent.isProbe() && record.known() == Known.UNHEARD;
+        boolean unheard = intent.isProbe() && record.awaitsFirstProbe();
         if (unheard && offers(node.agents(), record)) {
             node = node.without(result.resource());
         } else if (unheard) {

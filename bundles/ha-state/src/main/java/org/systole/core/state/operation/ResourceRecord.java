@@ -111,13 +111,18 @@ public record ResourceRecord(
         return isProbing() && last.equals(pending.orElseThrow().id());
     }
 
-    /** The record of a stopped resource that is to be probed with new parameters. */
+    /** The record of a stopped resource that is to be probed with new parameters. Plans probe where no history is. */
     public ResourceRecord awaitingProbeOfChange() {
-        return new ResourceRecord(agent, Known.UNHEARD, last, Optional.empty(), new TreeMap<>());
+        return new ResourceRecord(agent, Known.STOPPED, last, Optional.empty(), new TreeMap<>());
     }
 
     public boolean awaitsProbeOfChange() {
-        return known == Known.UNHEARD && !last.equals(IntentId.NONE) && !hasOutdatedProbe();
+        return known == Known.STOPPED && history.isEmpty() && lockedSince == 0;
+    }
+
+    /** Whether nothing says that it may be active, so that a missing agent means that it is not. */
+    public boolean awaitsFirstProbe() {
+        return known == Known.UNHEARD || awaitsProbeOfChange();
     }
 
     /** Nothing known yet in this boot. */
