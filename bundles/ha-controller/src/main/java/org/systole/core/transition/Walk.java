@@ -24,7 +24,6 @@ import org.systole.core.state.ResourceFacts;
 import org.systole.core.state.codec.SentCopies;
 import org.systole.core.state.machine.Admission;
 import org.systole.core.state.operation.Intent;
-import org.systole.core.state.operation.Known;
 import org.systole.core.state.operation.Notice;
 import org.systole.core.state.operation.ResourceRecord;
 import org.systole.policy.Action;
@@ -83,7 +82,7 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
         Collector collector = new Collector(plan, state, present, digests, at);
         SortedSet<Integer> passed = UnderWay.sent(plan, state);
         passed.addAll(done);
-        Leftovers.probes(state, present, at).forEach(collector::decide);
+        Leftovers.probes(state, present, at).forEach(collector::probeDeleted);
         for (Plan.Step step : due(plan, passed)) {
             step.action().accept(collector.at(step));
         }
@@ -249,6 +248,15 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
             }
         }
 
+        void probeDeleted(Intent probe) {
+            NodeRecord node = state.node(probe.node());
+            if (!node.agents().isEmpty()) {
+                String agent = node.resources().get(probe.resource()).agent();
+                missingAgent("monitor of " + probe.resource() + " on " + node.node(), node, agent)
+                        .ifPresentOrElse(waiting::add, () -> decide(probe));
+            }
+        }
+
         private void decide(Intent intent) {
             if (intent.isProbe() && state.node(intent.node()).capabilities().isInconclusive(intent.resource())) {
                 waiting.add("probe of " + intent.resource() + " on " + intent.node()
@@ -283,16 +291,19 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
                 }
             }
             ResourceRecord here = node.resources().get(operation.resource());
-            boolean probed = here != null && here.known() != Known.UNHEARD;
-            boolean firstProbe = operation.operation() == Action.Operation.PROBE && !probed;
+            boolean firstProbe =
+                    operation.operation() == Action.Operation.PROBE && (here == null || here.awaitsFirstProbe());
             if (firstProbe && node.witness()) { // planned before the node had published its role
                 return Optional.of(what + " is waiting: the node is a witness");
             }
-            if (!firstProbe && agent.isPresent() && !AgentTemplate.covers(node.agents(), agent.get())) {
-                return Optional.of(what + " is blocked: agent " + agent.get()
-                        + " is missing there; copy its bundle to the node's deploy directory");
-            }
-            return Optional.empty();
+            return agent.filter(_ -> !firstProbe).flatMap(needed -> missingAgent(what, node, needed));
+        }
+
+        private static Optional<String> missingAgent(String what, NodeRecord node, String agent) {
+            return AgentTemplate.covers(node.agents(), agent)
+                    ? Optional.empty()
+                    : Optional.of(what + " is blocked: agent " + agent
+                            + " is missing there; copy its bundle to the node's deploy directory");
         }
 
         private Intent intent(Action.ResourceAction operation) {
