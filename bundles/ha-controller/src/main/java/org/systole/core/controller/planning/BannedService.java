@@ -136,7 +136,7 @@ record BannedService(
         return nodes;
     }
 
-    private static ResourceId historyId(ResourceId instance, ClusterState state) {
+    static ResourceId historyId(ResourceId instance, ClusterState state) {
         return state.view()
                 .primitive(instance)
                 .filter(Primitive::anonymous)

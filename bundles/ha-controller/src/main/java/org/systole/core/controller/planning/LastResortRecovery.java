@@ -19,6 +19,7 @@ import org.systole.core.controller.planning.RetryForecasts.Attempt;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.Unusual;
 import org.systole.policy.Plan;
 
 /**
@@ -169,12 +170,24 @@ public final class LastResortRecovery {
                 .removeIf(entry ->
                         !services.containsKey(entry.getKey()) && now - entry.getValue().lastDown > REMEMBERED_SECONDS);
         for (Outage outage : outages.values()) {
+            if (isStarting(outage)) {
+                outage.lastDown = now;
+            }
             outage.next
                     .filter(next -> now >= next.dueSeconds() && outage.evaluated.retried())
                     .filter(next -> servicesIn.resolvesLike(known.state) && !known.inMaintenance())
                     .filter(next -> outage.evaluated.bans().stream().allMatch(ban -> ban.isCurrent(known.state)))
                     .ifPresent(next -> begin(outage, next.attempt(), now));
         }
+    }
+
+    /** A start that fails after its timeout is no recovery. */
+    private boolean isStarting(Outage outage) {
+        return known.state.nodes().values().stream()
+                .flatMap(node -> node.resources(Unusual.STARTING, known.state.facts()).keySet().stream())
+                .anyMatch(id -> outage.down.stream()
+                        .anyMatch(down ->
+                                BannedService.historyId(down, known.state).equals(id)));
     }
 
     private void begin(Outage outage, Attempt attempt, long now) {

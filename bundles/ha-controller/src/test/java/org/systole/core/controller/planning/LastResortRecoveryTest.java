@@ -65,6 +65,16 @@ class LastResortRecoveryTest {
     }
 
     @Test
+    void theDelayAlsoDoublesIfAStartTakesLongToFail() {
+        create(service("web"), "start web");
+        cluster.delayed.add("start");
+        cluster.runFor(10 + 30).delayed.clear();
+        cluster.settle();
+
+        assertThat(timesOf("start web", 70)).containsExactly(20, 60);
+    }
+
+    @Test
     void aNodeThatIsStillBrokenDoesNotDelayTheOthers() {
         create(service("web"), "start web");
         cluster.failing.clear();
