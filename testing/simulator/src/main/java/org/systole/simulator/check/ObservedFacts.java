@@ -229,7 +229,11 @@ public sealed class ObservedFacts permits Facts {
                 || world.tickets()
                         .anyMatch(state -> state.attribute("expires").isPresent()
                                 && Resource.isTrue(state.attribute("granted", "")));
+        boolean awaitsFencing = configured().primitives().stream()
+                .anyMatch(primitive -> lacksTicket(primitive, "fence")
+                        && !places(primitive.id(), false).isEmpty());
         return isMembershipSettled()
+                && !awaitsFencing
                 && !failuresCanEnd
                 && !hasDeadline
                 && world.nodes().stream().allMatch(this::isCalm)

@@ -136,7 +136,9 @@ public final class OrderCheck implements Check {
                                 .findAny()
                                 .isPresent()
                         || facts.places(primitive.id(), false).stream()
-                                .anyMatch(node -> !facts.isMember(node) || facts.isSet(node, "maintenance")));
+                                .anyMatch(node -> !facts.isMember(node)
+                                        || facts.isSet(node, "maintenance")
+                                        || facts.cluster.machine(node).faults.undeployed));
     }
 
     private static boolean isLocal(Configured configured, Dependency order) {
