@@ -111,6 +111,9 @@ public final class LogLevel {
     /** When the parameters of a running resource change, it is probed where it is recorded as stopped. */
     public static final int PROBES_AFTER_CHANGES = 7;
 
+    /** A probe that finds a resource stopped does not replace the record of the stop that followed its failure. */
+    public static final int PROBE_KEEPS_STOP = 7;
+
     /** What this version knows. Release 0.3.0 has level 6, so every new kind of entry or rule needs level 7. */
     public static final int NEWEST = 7;
 

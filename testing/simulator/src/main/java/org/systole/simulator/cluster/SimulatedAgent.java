@@ -35,7 +35,7 @@ public final class SimulatedAgent {
     private static final int ERROR = 1;
     private static final int INVALID_PARAMETER = 2;
     private static final int NOT_INSTALLED = 5;
-    private static final int NOT_RUNNING = 7;
+    static final int NOT_RUNNING = 7;
     private static final int PROMOTED = 8;
     private static final List<String> NEED_RESTART = List.of("size", "password");
 

@@ -18,7 +18,6 @@ import org.systole.cib.change.NodesChange.Pace;
 import org.systole.core.model.Incarnation;
 import org.systole.core.request.Verb;
 import org.systole.core.state.Life;
-import org.systole.core.state.operation.OperationRecord;
 import org.systole.core.state.operation.ResourceRecord;
 import org.systole.simulator.Agenda;
 import org.systole.simulator.SimulatedLog;
@@ -301,12 +300,14 @@ public final class SimulatedCluster implements ObservedCluster, SimulatedLog.Env
         machine(node).services.putIfAbsent(resource, new Machine.Service(new TreeMap<>()));
     }
 
-    /** Whether the resource is recorded as stopped on the node, without a failure. */
+    /** Whether the resource is recorded as stopped on the node, without a failure other than a crash. */
     public boolean hasFoundStopped(NodeId node, String resource) {
         ResourceRecord record = log.committed().node(node).resources().get(new ResourceId(resource));
         return record != null
                 && record.certainlyInactive()
-                && record.history().values().stream().allMatch(OperationRecord::asExpected);
+                && record.history().values().stream()
+                        .allMatch(line -> line.asExpected()
+                                || (line.intervalMillis() > 0 && line.rc() == SimulatedAgent.NOT_RUNNING));
     }
 
     /** An operator moves a service without the cluster, if that runs on one other machine. */

@@ -5,7 +5,6 @@ import org.systole.api.model.ResourceId;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.operation.ResourceRecord;
 
 /**
  * New parameters can name something that is already active on another node, such as a mounted volume. So a resource
@@ -28,15 +27,16 @@ final class ChangedParameters {
                 .filter(id ->
                         !before.facts().definition(id).equals(after.facts().definition(id)))
                 .toList();
-        return changed.isEmpty() ? after : after.mapNodes(node -> node.online() ? unprobed(node, changed) : node);
+        return changed.isEmpty()
+                ? after
+                : after.mapNodes(node -> node.online() ? unprobed(after, node, changed) : node);
     }
 
-    private static NodeRecord unprobed(NodeRecord node, List<ResourceId> changed) {
+    private static NodeRecord unprobed(ClusterState state, NodeRecord node, List<ResourceId> changed) {
         NodeRecord next = node;
         for (ResourceId id : changed) {
-            ResourceRecord record = node.resources().get(id);
-            if (record != null && History.saysOnlyStopped(record)) {
-                next = next.with(id, record.awaitingProbeOfChange());
+            if (History.saysOnlyStopped(state, node, id)) {
+                next = next.with(id, node.resources().get(id).awaitingProbeOfChange());
             }
         }
         return next;

@@ -58,9 +58,12 @@ final class EndedHolds {
         for (var entry : node.resources().entrySet()) {
             ResourceId resource = entry.getKey();
             ResourceRecord record = entry.getValue();
-            boolean stopped = History.saysOnlyStopped(record);
-            if (node.online() && (stopped || record.isProbing()) && isReleased(resource, node, earlier)) {
-                next = stopped ? next.without(resource) : next.with(resource, record.withOutdatedProbe());
+            if (node.online() && isReleased(resource, node, earlier)) {
+                if (record.isProbing()) {
+                    next = next.with(resource, record.withOutdatedProbe());
+                } else if (History.saysOnlyStopped(state, node, resource)) {
+                    next = next.without(resource);
+                }
             }
         }
         return next;

@@ -92,26 +92,29 @@ public class History {
             settleNotRun(result, record);
         } else {
             settleIntent(result, record, record.pending().get().intent());
-            if (record.hasOutdatedProbe()) {
-                repeatIfStopped(result.resource());
+            if (record.hasOutdatedProbe() && saysOnlyStopped(state, node, result.resource())) {
+                node = node.without(result.resource());
             }
         }
     }
 
-    private void repeatIfStopped(ResourceId resource) {
+    /**
+     * Whether a probe can replace the record. An operation needs its result, and a failure stays until a cleanup,
+     * unless it is a crash from which the cluster has recovered. Its fail count is not part of the record.
+     */
+    static boolean saysOnlyStopped(ClusterState state, NodeRecord node, ResourceId resource) {
         ResourceRecord record = node.resources().get(resource);
-        if (record != null && saysOnlyStopped(record)) {
-            node = node.without(resource);
-        }
-    }
-
-    /** Whether a probe can replace the record. A failure stays until a cleanup, and an operation needs its result. */
-    static boolean saysOnlyStopped(ResourceRecord record) {
-        return record.certainlyInactive()
+        return record != null
+                && record.certainlyInactive()
                 && record.pending().isEmpty()
                 && record.lockedSince() == 0
                 && !record.isFenceDevice()
-                && record.history().values().stream().noneMatch(History::isFailure);
+                && record.history().values().stream().filter(History::isFailure).allMatch(History::isCrash)
+                && !LastingFailures.exist(state, node, resource);
+    }
+
+    private static boolean isCrash(OperationRecord failure) {
+        return failure.intervalMillis() > 0 && !isHardError(failure.rc());
     }
 
     private void refuse(Entry.Result result, String why) {
@@ -165,8 +168,11 @@ public class History {
             newResources = newResources.withProbe(result.resource(), node.node(), Optional.empty());
         }
         String id = intent.inPassing() ? result.resource() + "_" + intent.operation() + "_0" : lastId(result);
+        OperationRecord kept = confirmsRecovery(result, record, intent, line)
+                ? record.history().get(id)
+                : line;
         ResourceRecord after =
-                record.settled(after(record.known(), intent, line), result.intent(), id, line, line.asExpected());
+                record.settled(after(record.known(), intent, line), result.intent(), id, kept, line.asExpected());
         if (!intent.isProbe() || failed) {
             // what failed while it ran is not mended by a demotion, the first part of its restart, nor by a stop:
             // the answer may be one that lasts until somebody cleans it up (on-fail stop, standby)
@@ -194,6 +200,16 @@ public class History {
         if (failed && !intent.isProbe()) {
             count(result);
         }
+    }
+
+    /** Without the line of the stop that followed a failure, the scheduler would recover from that failure again. */
+    private boolean confirmsRecovery(Entry.Result result, ResourceRecord record, Intent intent, OperationRecord line) {
+        return state.level() >= LogLevel.PROBE_KEEPS_STOP
+                && intent.isProbe()
+                && line.asExpected()
+                && record.known() == Known.STOPPED
+                && record.history().containsKey(failureId(result))
+                && record.history().containsKey(lastId(result));
     }
 
     /** Once a demotion has replaced the line of a start, the scheduler would recover from an earlier failure again. */
@@ -416,7 +432,7 @@ public class History {
         String suffix = result.resource() + "#" + result.operation() + "_" + result.intervalMillis();
         boolean fatal = result.operation().equals("stop")
                 || (result.operation().equals("start")
-                        && (state.isEnabled("start-failure-is-fatal", true) || isHardError(result)));
+                        && (state.isEnabled("start-failure-is-fatal", true) || isFatalStart(result)));
         if (!fatal && result.operation().equals("start") && state.level() >= LogLevel.CRASH_LOOPS) {
             node = CrashLoops.afterFailure(node, result, at);
         }
@@ -427,10 +443,12 @@ public class History {
     }
 
     /** The scheduler moves a resource away after such a result, so a retry would send it to and fro without end. */
-    private boolean isHardError(Entry.Result result) {
-        return state.level() >= LogLevel.FATAL_HARD_ERRORS
-                && result.rc() >= ResourceAgent.Status.INVALID_PARAMETER.code()
-                && result.rc() <= ResourceAgent.Status.NOT_CONFIGURED.code();
+    private boolean isFatalStart(Entry.Result result) {
+        return state.level() >= LogLevel.FATAL_HARD_ERRORS && isHardError(result.rc());
+    }
+
+    private static boolean isHardError(int rc) {
+        return rc >= ResourceAgent.Status.INVALID_PARAMETER.code() && rc <= ResourceAgent.Status.NOT_CONFIGURED.code();
     }
 
     /** An operator can set the attribute to any text. */
