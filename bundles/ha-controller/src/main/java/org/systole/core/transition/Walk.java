@@ -18,9 +18,11 @@ import org.systole.api.agent.AgentTemplate;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.resource.Definition;
+import org.systole.core.state.Claims;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.ResourceFacts;
+import org.systole.core.state.Unusual;
 import org.systole.core.state.codec.SentCopies;
 import org.systole.core.state.machine.Admission;
 import org.systole.core.state.operation.Intent;
@@ -83,6 +85,12 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
         SortedSet<Integer> passed = UnderWay.sent(plan, state);
         passed.addAll(done);
         Leftovers.probes(state, present, at).forEach(collector::probeDeleted);
+        // Such a probe waits for a stop, so no stop may wait for it. Admission holds back the starts that follow it.
+        for (int id : probes(plan, collector::awaitsClaim)) {
+            if (!plan.steps().get(id).inFlight() && passed.add(id)) {
+                plan.steps().get(id).action().accept(collector);
+            }
+        }
         for (Plan.Step step : due(plan, passed)) {
             step.action().accept(collector.at(step));
         }
@@ -246,6 +254,14 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
                 waiting.add(name + " of " + stop.resource() + " on " + stop.node() + " is waiting: " + probe.node()
                         + " has not probed " + probe.resource() + " yet");
             }
+        }
+
+        /** Whether the probe would find what another resource on its node still has to give up. */
+        boolean awaitsClaim(Action.ResourceAction probe) {
+            NodeRecord node = state.node(probe.node());
+            return node.online()
+                    && !node.resources(Unusual.OUTDATED, state.facts()).isEmpty()
+                    && Claims.refusal(state, intent(probe)).isPresent();
         }
 
         void probeDeleted(Intent probe) {
