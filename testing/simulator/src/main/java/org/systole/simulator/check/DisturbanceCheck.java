@@ -64,11 +64,15 @@ public final class DisturbanceCheck implements Check {
                 .toList();
     }
 
-    /** Whether it was stopped on its target before {@code migrate_from}, although nothing has failed. */
+    /** Whether it was stopped on its target before {@code migrate_from}, although that could still run it. */
     private boolean isAbandoned(Observation migration) {
         Episode episode = facts.episode();
         return episode.seen(Observation.Kind.FAILED, Observation.Kind.DIED)
                         .findAny()
+                        .isEmpty()
+                && facts.configured()
+                        .resource(migration.resource())
+                        .filter(resource -> followsChangedPing(facts.configured(), resource))
                         .isEmpty()
                 && episode.seen(Observation.Kind.STARTED)
                         .anyMatch(start -> start.resource().equals(migration.resource()))
@@ -134,13 +138,16 @@ public final class DisturbanceCheck implements Check {
                         && need.dependent().primitives().stream().anyMatch(this::hasFailed))) {
             return true; // a colocated resource that looks for a node can displace it
         }
+        return followsChangedPing(configured, resource) || hasChangedNeed(configured, resource, new TreeSet<>());
+    }
+
+    private boolean followsChangedPing(Configured configured, Resource resource) {
         boolean pingChanged = configured.primitives().stream()
                 .anyMatch(ping -> ping.agent().equals(SimulatedAgent.PING) && hasChanged(ping));
-        return (pingChanged
-                        && configured.related(resource).stream()
-                                .flatMap(related -> configured.constraintsOn(related, "rsc_location"))
-                                .anyMatch(location -> location.toString().contains("pingd")))
-                || hasChangedNeed(configured, resource, new TreeSet<>());
+        return pingChanged
+                && configured.related(resource).stream()
+                        .flatMap(related -> configured.constraintsOn(related, "rsc_location"))
+                        .anyMatch(location -> location.toString().contains("pingd"));
     }
 
     /** The stops for a restart begin at the far end of a chain. */
