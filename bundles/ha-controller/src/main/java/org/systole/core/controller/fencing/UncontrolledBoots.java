@@ -1,6 +1,8 @@
 package org.systole.core.controller.fencing;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.model.NodeId;
@@ -30,14 +32,19 @@ public final class UncontrolledBoots {
     /** A device may lag, so "off" counts only if it is read again after this time. */
     private static final long REPEAT_MILLIS = 10_000;
 
+    private static final int REMEMBERED_BOOTS = 4;
+
     private final Knowledge known;
     private final PowerReadings power;
     private final SortedMap<NodeId, Candidate> candidates = new TreeMap<>();
 
+    /** The log index at which each of a worker's latest boots appeared. Two machines can take turns in the view. */
+    private final SortedMap<NodeId, SequencedMap<String, Long>> appearances = new TreeMap<>();
+
     /** A boot that has entered the view, and has not joined. */
     private final class Candidate {
         final String boot;
-        final long sinceIndex = known.position.index();
+        final long sinceIndex;
         Reading reading = new Reading(UncontrolledBoots.this::isPowerSwitch);
         long readFrom = known.nowMillis;
         boolean wasOff;
@@ -50,6 +57,7 @@ public final class UncontrolledBoots {
 
         Candidate(NodeId node, String boot) {
             this.boot = boot;
+            this.sinceIndex = firstSeen(node, boot);
             this.needsReading = isLeftOff(node);
         }
     }
@@ -61,6 +69,7 @@ public final class UncontrolledBoots {
 
     /** Follows the view, and requests the readings that are due. Only the coordinator's log is current enough. */
     public void decide() {
+        appearances.keySet().removeIf(node -> !known.state.isWorker(node));
         candidates.entrySet().removeIf(candidate -> isObsolete(candidate.getKey(), candidate.getValue()));
         known.view.members().forEach((node, incarnation) -> {
             if (isNewBoot(node, incarnation.boot())) {
@@ -79,6 +88,16 @@ public final class UncontrolledBoots {
             }
         });
         power.request(due);
+    }
+
+    private long firstSeen(NodeId node, String boot) {
+        SequencedMap<String, Long> boots = appearances.computeIfAbsent(node, _ -> new LinkedHashMap<>());
+        long index = boots.getOrDefault(boot, known.position.index());
+        boots.putLast(boot, index);
+        if (boots.size() > REMEMBERED_BOOTS) {
+            boots.pollFirstEntry();
+        }
+        return index;
     }
 
     /** A boot that is merely silent keeps its evidence. */
