@@ -137,6 +137,26 @@ class FilesystemSafetyIT {
     }
 
     @Test
+    void refusesToSwitchToADiskThatAnotherNodeHasMountedInItsDirectory() throws IOException {
+        String before = sharedDisk("before");
+        String after = sharedDisk("after");
+        cluster.configure("resources", filesystem("switched", parameters("w", before, "/var/switched", "ext4")));
+        await().atMost(SOON).until(() -> holders(before).size() == 1);
+        cluster.require("node1", "crm_resource --wait");
+        String other = holders(before).contains("node1") ? "node2" : "node1";
+        cluster.require(other, "mkdir -p /var/switched; mount --make-rprivate /; mount " + after + " /var/switched");
+        String update = "systole resource update switched device=" + after + " --wait";
+
+        assertThatThrownBy(() -> cluster.require("node1", update)).hasMessageContaining("outside the cluster");
+        assertThat(holders(after)).containsExactly(other);
+
+        cluster.require(other, "umount /var/switched");
+        cluster.require("node1", update);
+        assertThat(holders(after)).hasSize(1);
+        assertThat(holders(before)).isEmpty();
+    }
+
+    @Test
     void neverMountsOneDiskThatTwoResourcesNameDifferently() throws IOException {
         String disk = sharedDisk("aliased");
         for (String node : cluster.bed().nodes()) {

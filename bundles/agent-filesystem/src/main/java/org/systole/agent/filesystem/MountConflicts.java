@@ -11,12 +11,14 @@ record MountConflicts(Call call) {
     Optional<String> find(Checked<Source> found, String point, MountTable table) {
         Settings settings = call.settings();
         ResourceMounts resource = ResourceMounts.of(call, found, point, table);
-        if (table.at(point)
+        Optional<Mount> own = table.at(point)
                 .filter(mount -> resource.source().isRefused()
                         ? mount.source().equals(settings.device())
-                        : resource.source().value().is(mount))
-                .isPresent()) {
-            return Optional.empty();
+                        : resource.source().value().is(mount));
+        if (own.isPresent()) {
+            // The cluster adopts such a mount, unless it runs the resource on another node.
+            return own.filter(_ -> settings.request().meta().containsKey("active_elsewhere") && resource.isExclusive())
+                    .flatMap(this::outsideCluster);
         }
         Optional<String> inDirectory = table.mounts().stream()
                 .filter(mount -> isWithin(mount, point) && !isReleased(mount))
@@ -32,10 +34,14 @@ record MountConflicts(Call call) {
             return inDirectory;
         }
         // Resources that share a disk exclude each other when they start.
-        return resource.source().value().mounts(table).stream()
-                .findFirst()
-                .filter(mount -> !isReleased(mount) && !call.records().hasOwner(mount))
-                .map(mount -> "device=" + settings.device() + " of " + settings.resource() + " is mounted on "
+        return resource.source().value().mounts(table).stream().findFirst().flatMap(this::outsideCluster);
+    }
+
+    private Optional<String> outsideCluster(Mount mount) {
+        Settings settings = call.settings();
+        return isReleased(mount) || call.records().hasOwner(mount)
+                ? Optional.empty()
+                : Optional.of("device=" + settings.device() + " of " + settings.resource() + " is mounted on "
                         + mount.point() + " outside the cluster; correct device, or unmount it");
     }
 

@@ -108,9 +108,6 @@ public final class LogLevel {
     /** When maintenance or {@code is-managed=false} ends, a resource is probed where it is recorded as stopped. */
     public static final int PROBES_AFTER_HOLDS = 7;
 
-    /** When the parameters of a running resource change, it is probed where it is recorded as stopped. */
-    public static final int PROBES_AFTER_CHANGES = 7;
-
     /** A probe that finds a resource stopped does not replace the record of the stop that followed its failure. */
     public static final int PROBE_KEEPS_STOP = 7;
 

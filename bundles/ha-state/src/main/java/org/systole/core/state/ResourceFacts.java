@@ -128,7 +128,7 @@ public class ResourceFacts {
     }
 
     /** All primitives except fence devices, in document order. */
-    public List<ResourceId> services() {
+    List<ResourceId> services() {
         return facts.entrySet().stream()
                 .filter(fact -> !fact.getValue().fencing())
                 .map(fact -> new ResourceId(fact.getKey()))

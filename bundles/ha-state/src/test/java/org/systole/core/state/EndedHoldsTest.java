@@ -44,13 +44,16 @@ class EndedHoldsTest {
     }
 
     @Test
-    void aNodeThatStaysInMaintenanceIsProbedToo() {
+    void aFailedProbeOnANodeThatStaysInMaintenanceBlocksNothing() {
         maintenance("n1", true);
         maintenance("n2", true);
         maintenance("n1", false);
 
-        assertThat(cluster.known("web", "n2")).isEqualTo(Known.UNHEARD);
-        assertThat(cluster.known("web", "n3")).isEqualTo(Known.UNHEARD);
+        cluster.restored().intent("monitor", "web", "n2").result("web", "n2", 1);
+        cluster.intent("monitor", "web", "n3").result("web", "n3", 1);
+
+        assertThat(cluster.known("web", "n2")).isEqualTo(Known.STOPPED);
+        assertThat(cluster.known("web", "n3")).isEqualTo(Known.FAILED_PROMOTED);
     }
 
     @Test

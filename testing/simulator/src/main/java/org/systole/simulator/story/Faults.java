@@ -13,7 +13,6 @@ import org.systole.core.controller.event.Event;
 import org.systole.core.state.Entry;
 import org.systole.simulator.cluster.AgentFaults;
 import org.systole.simulator.cluster.FenceDevices;
-import org.systole.simulator.cluster.Machine;
 import org.systole.simulator.cluster.NodeProcess;
 import org.systole.simulator.cluster.Setup;
 import org.systole.simulator.cluster.SimulatedCluster;
@@ -192,11 +191,6 @@ public final class Faults {
         });
         add("start-by-hand NODE RESOURCE", (cluster, given) -> cluster.startService(given.node(), given.text(1)));
         add("move-by-hand NODE RESOURCE", (cluster, given) -> cluster.moveService(given.node(), given.text(1)));
-        add(
-                "start-by-hand NODE RESOURCE",
-                (cluster, given) -> cluster.machine(given.node())
-                        .services
-                        .putIfAbsent(given.text(1), new Machine.Service(new TreeMap<>())));
         add("hang-checks NODE", (cluster, given) -> cluster.machine(given.node()).faults.checksHang = true);
         add("undeploy NODE", (cluster, given) -> {
             cluster.machine(given.node()).faults.undeployed = true;

@@ -308,14 +308,19 @@ public final class ChangeCheck implements NodeServices.Service {
                                 && (secrets.all().containsKey(primitive.id())
                                         || wouldRestart(primitive, after, online)),
                         released.apply(node),
-                        meta(primitive, node, after)));
+                        meta(primitive, node, after, online)));
     }
 
     /** Without what the node knows itself, because a request may be about thousands of resources. */
-    private static SortedMap<String, String> meta(Primitive primitive, NodeRecord node, Configuration after) {
+    private static SortedMap<String, String> meta(
+            Primitive primitive, NodeRecord node, Configuration after, List<NodeRecord> online) {
         LocalOperations.Call call = new LocalOperations.Call(primitive.id(), "validate-all", 0, LIMIT, false);
         SortedMap<String, String> meta = new TreeMap<>(CallMeta.of(after, node.node(), call));
         meta.keySet().removeAll(Set.of("name", "interval", "timeout", "on_node", "on_node_uuid"));
+        // No probe precedes the restart, so only the validation can find what the new parameters name on this node.
+        if (!primitive.cloned() && node.certainlyInactive(primitive.id()) && wouldRestart(primitive, after, online)) {
+            meta.put("active_elsewhere", "true");
+        }
         return meta;
     }
 

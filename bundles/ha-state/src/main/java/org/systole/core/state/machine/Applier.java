@@ -410,8 +410,7 @@ public class Applier implements Entry.Visitor<Applier.Applied> {
         ResourceFacts facts = next.facts();
         next = next.withFiles(
                 next.files().readBy(reader -> facts.primitive(reader).isPresent()));
-        next = ChangedParameters.configured(state, markNewResources(ShutdownLocks.configured(next)));
-        return new Applied(forgetOrphans(next), Verdict.DONE);
+        return new Applied(forgetOrphans(markNewResources(ShutdownLocks.configured(next))), Verdict.DONE);
     }
 
     protected ClusterState markNewResources(ClusterState next) {

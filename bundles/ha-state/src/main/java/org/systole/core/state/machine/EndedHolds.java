@@ -62,11 +62,21 @@ final class EndedHolds {
                 if (record.isProbing()) {
                     next = next.with(resource, record.withOutdatedProbe());
                 } else if (History.saysOnlyStopped(state, node, resource)) {
-                    next = next.without(resource);
+                    next = unprobed(state, next, resource);
                 }
             }
         }
         return next;
+    }
+
+    /**
+     * Has a stopped resource probed again. On a node in maintenance, the probe may well fail, and no stop could follow.
+     * That would block the resource everywhere, so only a probe that finds it running counts there.
+     */
+    static NodeRecord unprobed(ClusterState state, NodeRecord node, ResourceId resource) {
+        return NodeAttributes.isTrue(state, node.node(), MAINTENANCE)
+                ? node.with(resource, node.resources().get(resource).awaitingOptionalProbe())
+                : node.without(resource);
     }
 
     /** A resource that is managed again is also probed on the nodes that stay in maintenance. */

@@ -93,7 +93,7 @@ public class History {
         } else {
             settleIntent(result, record, record.pending().get().intent());
             if (record.hasOutdatedProbe() && saysOnlyStopped(state, node, result.resource())) {
-                node = node.without(result.resource());
+                node = EndedHolds.unprobed(state, node, result.resource());
             }
         }
     }
@@ -153,7 +153,7 @@ public class History {
     private void settleIntent(Entry.Result result, ResourceRecord record, Intent intent) {
         OperationRecord line = StrayDelivery.judged(record, line(result, intent, ended(result), result.rc()));
         boolean failed = isFailure(line);
-        if (failed && intent.isProbe() && record.awaitsProbeOfChange() && !newResources.contains(result.resource())) {
+        if (failed && intent.isProbe() && record.awaitsOptionalProbe() && !newResources.contains(result.resource())) {
             recordAsStopped(result, record, intent);
             return;
         }

@@ -111,18 +111,18 @@ public record ResourceRecord(
         return isProbing() && last.equals(pending.orElseThrow().id());
     }
 
-    /** The record of a stopped resource that is to be probed with new parameters. Plans probe where no history is. */
-    public ResourceRecord awaitingProbeOfChange() {
+    /** It counts as stopped unless a further probe finds it running. Plans probe where no history is. */
+    public ResourceRecord awaitingOptionalProbe() {
         return new ResourceRecord(agent, Known.STOPPED, last, Optional.empty(), new TreeMap<>());
     }
 
-    public boolean awaitsProbeOfChange() {
+    public boolean awaitsOptionalProbe() {
         return known == Known.STOPPED && history.isEmpty() && lockedSince == 0;
     }
 
     /** Whether nothing says that it may be active, so that a missing agent means that it is not. */
     public boolean awaitsFirstProbe() {
-        return known == Known.UNHEARD || awaitsProbeOfChange();
+        return known == Known.UNHEARD || awaitsOptionalProbe();
     }
 
     /** Nothing known yet in this boot. */
