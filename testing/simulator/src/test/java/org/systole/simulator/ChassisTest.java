@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.systole.core.controller.planning.PolicyBrain;
@@ -14,6 +15,7 @@ import org.systole.core.controller.planning.PolicyBrain;
  * 16 workers in four chassis, with a clone on all nodes, for {@code -Dsimulation.chassis=N} seeds from
  * {@code -Dsimulation.first}.
  */
+@Tag("extended")
 @Timeout(value = 6, unit = TimeUnit.HOURS)
 class ChassisTest {
     private static final long FIRST = Long.getLong("simulation.first", 1);
