@@ -182,6 +182,7 @@ class FaultyPluginsIT {
         } finally {
             setFault(call, fault, false);
             soon().untilAsserted(() -> cluster.require("node1", "systole plugin resume " + name));
+            resumeBystander("node1");
         }
         awaitResumed(call);
         cluster.awaitSettled();
@@ -213,6 +214,7 @@ class FaultyPluginsIT {
         }
         soon().until(() -> cluster.status().text(other(victim)).matches("(?s).*Faulty\\):\\s+Started.*"));
         cluster.restorePower(victim);
+        resumeBystander(other(victim));
         cluster.awaitSettled();
         awaitResumed("monitor");
         assertOthersSurvived(victim, before);
@@ -280,6 +282,13 @@ class FaultyPluginsIT {
         causeEvents(call, 1);
         soon().until(() -> !nodesWith("completed." + call).isEmpty());
         soon().untilAsserted(() -> assertThat(status("node1")).doesNotContain("plug-in " + PLUGIN, "alert-failing"));
+    }
+
+    /** Every call that is in progress during a crash is suspended, so the other plug-in may be affected too. */
+    private static void resumeBystander(String node) {
+        if (status(node).contains("of plug-in demo.users")) {
+            soon().untilAsserted(() -> cluster.require(node, "systole plugin resume demo.users"));
+        }
     }
 
     private static void assertOthersSurvived(String victim, Map<String, List<Long>> before) {

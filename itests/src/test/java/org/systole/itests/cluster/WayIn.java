@@ -3,13 +3,18 @@ package org.systole.itests.cluster;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.systole.itests.fixture.TestCluster;
+import org.systole.support.CommandLines;
 import org.systole.support.Json;
 import org.systole.testbed.Programs;
 
@@ -53,9 +58,12 @@ enum WayIn {
             case JOLOKIA_COMMAND -> jolokia(cluster, node, "systole " + change.command() + options, "");
             case JOLOKIA_YAML -> jolokia(cluster, node, apply, change.yaml());
             case CONSOLE -> {
-                String request = CONSOLE_CURL + "batch -H @/var/tmp/token --data-urlencode text@- -d run="
-                        + (dryRun ? "no" : "yes");
-                yield parse(shell(cluster, node, request, change.command() + forced), "\"exit\":(\\d+)");
+                List<String> words = CommandLines.split(change.command() + forced);
+                String form = IntStream.range(0, words.size())
+                        .mapToObj(i -> "0." + i + "=" + URLEncoder.encode(words.get(i), StandardCharsets.UTF_8))
+                        .collect(Collectors.joining("&", dryRun ? "batch=yes&preview=yes&" : "batch=yes&", ""));
+                String request = CONSOLE_CURL + "command -H @/var/tmp/token --data-binary @-";
+                yield parse(shell(cluster, node, request, form), "\"status\": ?\\{[^}]*?\"code\": ?(\\d+)");
             }
         };
     }
