@@ -85,7 +85,6 @@ public final class OutcomeCheck implements Check {
         }
         if (step.startsWith(MOVE)
                 && facts.episode().steps.size() == 1
-                && step.timing().isIdle()
                 && result.errors().contains("the move was cancelled")
                 && !hasSeen(Observation.Kind.FAILED, step.words().get(2))
                 && !hasSeen(Observation.Kind.STOPPED, step.words().get(2))) {
