@@ -65,6 +65,9 @@ final class TargetCheckSchedule {
     /** The primitives that were active here in the last state. */
     private final Set<ResourceId> active = new HashSet<>();
 
+    /** The dependencies without which each primitive has passed here. Only a new definition ends an entry. */
+    private final Map<ResourceId, Set<ResourceId>> passedWithout = new HashMap<>();
+
     /** A power of two, which falls only when the checks change, so that it is rarely published. */
     private long maxAgeMinutes = 1;
 
@@ -94,7 +97,11 @@ final class TargetCheckSchedule {
 
     /** All that decides about the check of a primitive, apart from its records and the results of other nodes. */
     private record Configured(
-            Primitive primitive, boolean permitted, boolean allowed, SortedMap<String, String> revealed) {}
+            Primitive primitive, boolean permitted, boolean allowed, SortedMap<String, String> revealed) {
+        Definition definition() {
+            return new Definition(primitive.agent(), revealed);
+        }
+    }
 
     /** The state of the check of one primitive. */
     static final class Check {
@@ -105,7 +112,6 @@ final class TargetCheckSchedule {
         private boolean knownToPass;
         private Optional<Result> result = Optional.empty();
         private boolean probed;
-        private Set<ResourceId> passedWithout = Set.of();
 
         /** When it was last checked, or last ran here. Empty until then, and after a change. */
         private Optional<Duration> verified = Optional.empty();
@@ -115,15 +121,6 @@ final class TargetCheckSchedule {
 
         boolean isFirst() {
             return verified.isEmpty();
-        }
-
-        /** Whether it has passed here although this dependency was inactive. */
-        boolean hasPassedWithout(ResourceId dependency) {
-            return passedWithout.contains(dependency);
-        }
-
-        void passed(Set<ResourceId> inactiveDependencies) {
-            passedWithout = inactiveDependencies;
         }
 
         Primitive primitive() {
@@ -136,6 +133,10 @@ final class TargetCheckSchedule {
 
         boolean isReference() {
             return subject.reference();
+        }
+
+        boolean hasFailed() {
+            return has(Status.FAILED);
         }
 
         private boolean has(Status status) {
@@ -180,11 +181,16 @@ final class TargetCheckSchedule {
                     allowed.allows(primitive, node),
                     state.secrets().revealed(id, allowed.parameters(primitive, node)));
             configured.put(id, current);
-            if (!current.equals(before.remove(id)) || changedRecords.contains(id.value()) || compared.contains(id)) {
+            Configured earlier = before.remove(id);
+            if (!current.equals(earlier) || changedRecords.contains(id.value()) || compared.contains(id)) {
+                if (earlier != null && !earlier.definition().equals(current.definition())) {
+                    passedWithout.remove(id);
+                }
                 update(current, node, cluster, first, now);
             }
         }
         before.keySet().forEach(active::remove);
+        before.keySet().forEach(passedWithout::remove);
         before.keySet().forEach(this::remove);
         accept(TargetCheckRequest.of(node), state);
     }
@@ -197,8 +203,8 @@ final class TargetCheckSchedule {
                 && cluster.referenceNode(id).equals(Optional.of(self));
         boolean idle = isIdle(node, id);
         if (reference || (current.permitted() && idle && current.allowed())) {
-            Definition revealed = new Definition(primitive.agent(), current.revealed());
-            Check check = follow(primitive, new Subject(revealed, reference, current.permitted()), first, now);
+            Subject subject = new Subject(current.definition(), reference, current.permitted());
+            Check check = follow(primitive, subject, first, now);
             check.probed |= TargetChecks.records(node, id)
                     .anyMatch(record -> !record.history().isEmpty());
             maxAgeMinutes = checks.put(id, check) == null ? 1 : maxAgeMinutes;
@@ -271,7 +277,6 @@ final class TargetCheckSchedule {
             check.cause = check.isRequested() ? Cause.REQUEST : Cause.CHANGE;
             check.due = now;
             check.knownToPass = false;
-            check.passedWithout = Set.of();
             check.verified = Optional.empty();
             check.reportedFrom = now.plus(UNREPORTED);
         }
@@ -319,6 +324,17 @@ final class TargetCheckSchedule {
                 .min(Comparator.naturalOrder());
     }
 
+    /** Whether it has passed here although this dependency was inactive. */
+    boolean hasPassedWithout(Check check, ResourceId dependency) {
+        return passedWithout.getOrDefault(check.primitive.id(), Set.of()).contains(dependency);
+    }
+
+    void passed(Check check, Set<ResourceId> inactiveDependencies) {
+        passedWithout
+                .computeIfAbsent(check.primitive.id(), _ -> new HashSet<>())
+                .addAll(inactiveDependencies);
+    }
+
     /** Takes the result of a check that {@link #next} has returned since the last {@link #update}. */
     void completed(Check check, Outcome outcome, String reason, Duration now) {
         check.knownToPass |= outcome == Outcome.PASSED;
@@ -334,12 +350,12 @@ final class TargetCheckSchedule {
 
     /** The end of a failure is noticed soon, however many checks pass. */
     private Duration interval(Check check) {
-        boolean failed = check.has(Status.FAILED);
+        boolean failed = check.hasFailed();
         if (check.isReference()) {
             return LONGEST_INTERVAL;
         }
         long count = checks.values().stream()
-                .filter(other -> other.has(Status.FAILED) || !failed)
+                .filter(other -> other.hasFailed() || !failed)
                 .count();
         return Duration.ofSeconds(
                 Math.clamp(count * PER_CHECK.toSeconds(), INTERVAL.toSeconds(), LONGEST_INTERVAL.toSeconds()));

@@ -263,14 +263,15 @@ public final class TargetChecker implements NodeServices.Service {
         }
         boolean more = (check.isRequested() || (check.isFirst() && burstLeft > 0)) && !call.isCancelled();
         Duration share = Collections.min(List.of(time().minus(started).multipliedBy(PAUSE_FACTOR), MAX_PAUSE));
-        Duration pause = Collections.max(List.of(share, MIN_PAUSE));
         running = Optional.empty();
-        notBefore = time().plus(pause);
         if (!call.isCompletedExceptionally()) {
             complete(check, call.join(), before);
         } else if (!call.isCancelled()) {
             fail(check, ResourceAgent.Status.GENERIC_ERROR, noResponse(check), true, before);
         }
+        // A check that fails slowly has waited, as for a dead disk, and must not keep other faults unknown.
+        Duration pause = check.hasFailed() ? MIN_PAUSE : Collections.max(List.of(share, MIN_PAUSE));
+        notBefore = time().plus(pause);
         if (!more) {
             tickWithin(Collections.min(List.of(pause, TICK)));
         }
@@ -300,11 +301,13 @@ public final class TargetChecker implements NodeServices.Service {
         } else if (SkippedValidation.is(status.code(), reason)) {
             record(check, Outcome.EXPLAINED, reason);
         } else if (ParameterCheck.accepts(status.code())) {
-            check.passed(missingDependencies(before)
-                    .of(check.primitive())
-                    .filter(other -> isIdle(self(before), other) && isIdle(self(now.get()), other))
-                    .map(Primitive::id)
-                    .collect(Collectors.toSet()));
+            schedule.passed(
+                    check,
+                    missingDependencies(before)
+                            .of(check.primitive())
+                            .filter(other -> isIdle(self(before), other) && isIdle(self(now.get()), other))
+                            .map(Primitive::id)
+                            .collect(Collectors.toSet()));
             record(check, Outcome.PASSED, "");
         } else {
             fail(check, status, reason, false, before);
@@ -320,7 +323,7 @@ public final class TargetChecker implements NodeServices.Service {
      * hang. An address then explains nothing, and a file system only a failure that names one of its files.
      */
     private void fail(Check check, ResourceAgent.Status status, String reason, boolean hangs, NodeSnapshot before) {
-        Predicate<Primitive> unneeded = other -> check.hasPassedWithout(other.id())
+        Predicate<Primitive> unneeded = other -> schedule.hasPassedWithout(check, other.id())
                 && (hangs || LostCarriers.isAddress(other) || MissingDependencies.isMount(other));
         Optional<ResourceId> missing =
                 missingDependencies(before).explanation(check.primitive(), status, reason, unneeded);

@@ -65,7 +65,7 @@ final class CheckedCluster implements AutoCloseable {
         ResourceAgent.Result run(ResourceAgent.Request request) throws InterruptedException;
     }
 
-    /** Only {@link #advance} moves the time and makes a checker tick. */
+    /** Only {@link #advance} makes a checker tick. */
     private final class ManualTimer implements NodeTimer {
         @Override
         public long nanoTime() {
@@ -219,6 +219,11 @@ final class CheckedCluster implements AutoCloseable {
             }
         }
         return ticks;
+    }
+
+    /** Lets time pass during a call. */
+    void spend(Duration time) {
+        nanos.addAndGet(time.toNanos());
     }
 
     /** The calls since the last time, each as node and resource. */

@@ -26,6 +26,7 @@ import org.systole.api.agent.ResourceAgent.Operation;
 import org.systole.api.agent.ResourceAgent.Request;
 import org.systole.api.agent.ResourceAgent.Result;
 import org.systole.api.agent.ResourceAgent.Status;
+import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.core.executor.OperationRunner;
@@ -314,6 +315,42 @@ class TargetCheckerTest {
         cluster.advance(50);
 
         assertThat(cluster.findings()).singleElement().asString().startsWith(verdict + " n2 web");
+    }
+
+    @Test
+    void aPassWithoutADiskStillCountsAfterTheServiceHasRunOnTheNode() {
+        String disk = primitive("disk", "ocf:heartbeat:Filesystem", "directory", "/san/0");
+        webOnN1(resources("<group id='shop'>" + disk + WEB + "</group>"));
+        cluster.runs("disk", N1);
+        cluster.advance(10);
+        for (NodeId node : List.of(N2, N1)) {
+            NodeId previous = node.equals(N2) ? N1 : N2;
+            cluster.execute("stop", "web", previous, 0);
+            cluster.advance(5);
+            cluster.execute("stop", "disk", previous, 0);
+            cluster.execute("start", "disk", node, 0);
+            cluster.execute("start", "web", node, 0);
+            cluster.advance(5);
+        }
+        cluster.behaviors.put("n2 web", request -> Result.failed("invalid"));
+        cluster.advance(50);
+
+        assertThat(cluster.findings()).containsExactly("failed n2 web: invalid");
+    }
+
+    @Test
+    void aCheckThatFailsSlowlyDelaysTheOthersOnlyWhileItLasts() {
+        webOnN1(resources(primitive("disk", AGENT) + WEB));
+        cluster.runs("disk", N1);
+        cluster.advance(3);
+        cluster.behaviors.put("n2 disk", request -> {
+            cluster.spend(Duration.ofSeconds(10));
+            return Result.failed("the disk hangs");
+        });
+        fails("n2 web", "no program");
+        cluster.advance(50);
+
+        assertThat(cluster.findings()).containsExactly("failed n2 disk: the disk hangs", "failed n2 web: no program");
     }
 
     @Test
