@@ -240,13 +240,15 @@ public final class PlannedMove {
     }
 
     /** Whether the target stays out of reach until an operator acts. One that is offline may be about to join. */
-    private boolean isFinal() {
+    private boolean isFinal() throws Refusal {
+        Element resource = new ResourceTree(session.cib()).resource(id);
         return session.snapshot()
                 .report()
                 .node(node)
                 .filter(line -> line.online())
-                .filter(line ->
-                        line.maintenance() || (line.standby() && !line.standbyOnFail()) || PendingWork.isDone(session))
+                .filter(line -> line.maintenance()
+                        || (line.standby() && !line.standbyOnFail())
+                        || PendingWork.isDoneFor(session, resource))
                 .isPresent();
     }
 

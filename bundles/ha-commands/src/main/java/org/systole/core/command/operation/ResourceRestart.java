@@ -87,7 +87,7 @@ public record ResourceRestart(Session session, Element resource, Optional<NodeId
             if (session.nanoTime() - end >= 0) {
                 return false;
             }
-            if (PendingWork.isDone(session) && !condition.holds()) {
+            if (PendingWork.isDoneFor(session, resource) && !condition.holds()) {
                 throw failure(ExitCode.ERROR, otherwise);
             }
         }
