@@ -30,9 +30,11 @@ public final class DisturbanceCheck implements Check {
     @Override
     public void settled() {
         Episode episode = facts.episode();
+        boolean hasFailures =
+                hadFailures || episode.steps.stream().anyMatch(step -> step.startsWith("systole resource fail"));
         List<Step> reasons = episode.steps.stream()
                 .filter(step -> !step.startsWith(HARMLESS)
-                        || (hadFailures && step.text().matches(".*(refresh|cleanup).*")))
+                        || (hasFailures && step.text().matches(".*(refresh|cleanup).*")))
                 .toList();
         if (episode.beganCalm && reasons.isEmpty()) {
             episode.seen(Observation.Kind.STOPPED, Observation.Kind.DEMOTED, Observation.Kind.MIGRATED)

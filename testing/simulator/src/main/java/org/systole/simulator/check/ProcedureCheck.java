@@ -153,6 +153,7 @@ public final class ProcedureCheck implements Check, CommandRecords.Listener {
         return causes.size() == 1
                 && causes.get(0).startsWith("systole reboot(?! release)")
                 && !episode.hasNodeFault()
+                && !runsOnEveryNode(arrival.resource())
                 && episode.seen(Observation.Kind.FAILED).findAny().isEmpty()
                 && episode.observations.stream()
                         .noneMatch(seen -> seen.resource().equals(arrival.resource())
@@ -164,6 +165,15 @@ public final class ProcedureCheck implements Check, CommandRecords.Listener {
                         < 2
                 && episode.seen(Observation.Kind.STOPPED, Observation.Kind.MIGRATED)
                         .anyMatch(seen -> seen.resource().equals(arrival.resource()));
+    }
+
+    /** Such a clone has no instance that could move. One starts where a node returns. */
+    private boolean runsOnEveryNode(String id) {
+        return facts.configured()
+                .resource(id)
+                .filter(resource ->
+                        resource.isCloned() && resource.metaValues("clone-max").isEmpty())
+                .isPresent();
     }
 
     /** Unless it is alone, a node has handed over its services before it goes down. */
