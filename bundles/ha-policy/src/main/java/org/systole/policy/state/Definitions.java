@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.systole.cib.view.resource.Definition;
 import org.systole.cib.view.resource.Digest;
 import org.systole.cib.view.resource.Operation;
@@ -109,11 +110,22 @@ public enum Definitions {
     public static boolean outdated(Instance instance, NodeStatus node, ClusterSnapshot snapshot) {
         Primitive primitive = instance.primitive();
         return instance.on(node.id()).stream()
-                .flatMap(t -> t.entries().stream())
+                .flatMap(t -> Stream.concat(t.entries().stream(), failuresBeforeProbe(t, node.report())))
                 .filter(e -> e.element().id().endsWith("_last_failure_0"))
                 .filter(e -> e.operation().equals("start") || e.operation().equals("monitor"))
                 .filter(e -> !e.pending() && !e.digest().isEmpty())
                 .anyMatch(e -> compare(primitive, e, node, snapshot) != SAME);
+    }
+
+    /** The probe at the end of a hold replaces the history of a failed start, whose ban remains. */
+    private static Stream<HistoryEntry> failuresBeforeProbe(ResourceState state, NodeReport report) {
+        if (!report.transientAttributes().containsKey("fail-count-" + state.id() + "#start_0")) {
+            return Stream.empty();
+        }
+        return report.history().stream()
+                .filter(history -> history.id().equals(state.id()))
+                .flatMap(history -> history.element().children("lrm_rsc_op"))
+                .map(operation -> HistoryEntry.of(state.id(), operation));
     }
 
     /**

@@ -17,7 +17,9 @@ import org.systole.cib.Element;
 import org.systole.cib.change.NodesChange.Pace;
 import org.systole.core.model.Incarnation;
 import org.systole.core.request.Verb;
+import org.systole.core.state.ClusterState;
 import org.systole.core.state.Life;
+import org.systole.core.state.machine.LastingFailures;
 import org.systole.core.state.operation.ResourceRecord;
 import org.systole.simulator.Agenda;
 import org.systole.simulator.SimulatedLog;
@@ -302,12 +304,10 @@ public final class SimulatedCluster implements ObservedCluster, SimulatedLog.Env
 
     /** Whether the resource is recorded as stopped on the node, without a failure other than a crash. */
     public boolean hasFoundStopped(NodeId node, String resource) {
-        ResourceRecord record = log.committed().node(node).resources().get(new ResourceId(resource));
-        return record != null
-                && record.certainlyInactive()
-                && record.history().values().stream()
-                        .allMatch(line -> line.asExpected()
-                                || (line.intervalMillis() > 0 && line.rc() == SimulatedAgent.NOT_RUNNING));
+        ClusterState state = log.committed();
+        ResourceId id = new ResourceId(resource);
+        ResourceRecord record = state.node(node).resources().get(id);
+        return record != null && record.certainlyInactive() && !LastingFailures.exist(state, state.node(node), id);
     }
 
     /** An operator moves a service without the cluster, if that runs on one other machine. */

@@ -99,8 +99,8 @@ public class History {
     }
 
     /**
-     * Whether a probe can replace the record. An operation needs its result, and a failure stays until a cleanup,
-     * unless it is a crash from which the cluster has recovered. Its fail count is not part of the record.
+     * Whether a probe can replace the record. An operation needs its result, and a lasting failure needs a cleanup.
+     * Any other failure has ended with the stop, and its fail count is not part of the record.
      */
     static boolean saysOnlyStopped(ClusterState state, NodeRecord node, ResourceId resource) {
         ResourceRecord record = node.resources().get(resource);
@@ -109,12 +109,7 @@ public class History {
                 && record.pending().isEmpty()
                 && record.lockedSince() == 0
                 && !record.isFenceDevice()
-                && record.history().values().stream().filter(History::isFailure).allMatch(History::isCrash)
                 && !LastingFailures.exist(state, node, resource);
-    }
-
-    private static boolean isCrash(OperationRecord failure) {
-        return failure.intervalMillis() > 0 && !isHardError(failure.rc());
     }
 
     private void refuse(Entry.Result result, String why) {
