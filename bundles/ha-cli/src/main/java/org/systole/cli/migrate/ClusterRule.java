@@ -27,7 +27,8 @@ enum ClusterRule {
             Rule.STAYS_WITHOUT_STICKINESS),
     ALWAYS_PROBES("Systole probes resources even with enable-startup-probes=false.", Rule.ALWAYS_PROBES),
     SCOPED_FENCING(
-            "In Systole, a start waits only for the fencing of nodes in the resource's discovery scope.",
+            "In Systole, a start waits only for the fencing of nodes in the resource's discovery scope, and a healthy"
+                    + " resource keeps running until its start on another node can follow.",
             Rule.SCOPES_FENCING),
     IGNORE_IS_NOT_QUORUM(
             "In Systole, no-quorum-policy=ignore keeps resources running, but does not replace quorum.",

@@ -155,14 +155,11 @@ public final class Placement {
                                 && !instances.probedBy(one, health.nodes().size()));
     }
 
-    /** Whether healthy resources keep running while a node waits to be fenced. That needs workers or scopes. */
+    /** Whether healthy resources keep running while a node waits to be fenced. */
     public static boolean defersStops(ClusterSnapshot snapshot, NodeStatuses health) {
         return snapshot.origin().scopesFencing()
                 && health.quorate()
-                && health.nodes().stream().anyMatch(NodeStatus::unclean)
-                && (!snapshot.configuration().scopes().isEmpty()
-                        || health.nodes().stream()
-                                .anyMatch(node -> node.report().node().worker()));
+                && health.nodes().stream().anyMatch(NodeStatus::unclean);
     }
 
     /** An instance that must not run at all has no scores. */

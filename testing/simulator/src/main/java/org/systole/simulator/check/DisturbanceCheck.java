@@ -57,6 +57,11 @@ public final class DisturbanceCheck implements Check {
                     .ifPresent(migration ->
                             facts.world.report(kind("abandoned-migration"), migration + ", and was then restarted"));
         }
+        if (episode.steps.size() == 1
+                && episode.steps.getFirst().startsWith("systole move")
+                && !episode.hasNodeFault()) {
+            requireNoLoss(episode.steps.getFirst().words().get(2));
+        }
         hadFailures = !facts.failures.isEmpty();
         outdated = facts.configured().primitives().stream()
                 .filter(facts::isHeld)
@@ -64,6 +69,23 @@ public final class DisturbanceCheck implements Check {
                         isOutdated(primitive) || awaitsRestart(primitive) || facts.isMarkedAsFailed(primitive))
                 .map(Resource::id)
                 .toList();
+    }
+
+    /** A move that cannot proceed, as during a fencing that keeps failing, leaves the service where it is. */
+    private void requireNoLoss(String service) {
+        Episode episode = facts.episode();
+        if (episode.seen(Observation.Kind.FAILED, Observation.Kind.DIED)
+                .findAny()
+                .isEmpty()) {
+            episode.seen(Observation.Kind.STOPPED)
+                    .filter(stop -> facts.configured()
+                            .resource(stop.resource())
+                            .filter(primitive -> primitive.isIn(service))
+                            .isPresent())
+                    .filter(stop -> facts.places(stop.resource(), false).isEmpty())
+                    .findFirst()
+                    .ifPresent(stop -> facts.world.report("lost-by-move", stop + " for a move, and runs nowhere"));
+        }
     }
 
     /** Whether it was stopped on its target before {@code migrate_from}, although that could still run it. */
