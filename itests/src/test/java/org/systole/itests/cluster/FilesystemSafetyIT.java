@@ -150,7 +150,11 @@ class FilesystemSafetyIT {
         assertThatThrownBy(() -> cluster.require("node1", update)).hasMessageContaining("outside the cluster");
         assertThat(holders(after)).containsExactly(other);
 
-        cluster.require(other, "umount /var/switched");
+        cluster.require("node1", "systole constraint location switched avoids " + other);
+        assertThatThrownBy(() -> cluster.require("node1", update)).hasMessageContaining("outside the cluster");
+
+        // On a banned node, another disk in the directory is harmless.
+        cluster.require(other, "umount /var/switched; mount " + sharedDisk("backup") + " /var/switched");
         cluster.require("node1", update);
         assertThat(holders(after)).hasSize(1);
         assertThat(holders(before)).isEmpty();

@@ -21,7 +21,7 @@ record MountConflicts(Call call) {
                     .flatMap(this::outsideCluster);
         }
         Optional<String> inDirectory = table.mounts().stream()
-                .filter(mount -> isWithin(mount, point) && !isReleased(mount))
+                .filter(mount -> !isBanned() && isWithin(mount, point) && !isReleased(mount))
                 // An NFS server's state is commonly mounted over the kernel's rpc_pipefs.
                 .filter(mount -> mount.point().equals(point)
                         || mount.source().contains("/")
@@ -35,6 +35,11 @@ record MountConflicts(Call call) {
         }
         // Resources that share a disk exclude each other when they start.
         return resource.source().value().mounts(table).stream().findFirst().flatMap(this::outsideCluster);
+    }
+
+    /** Whether the resource never starts on this node, so that only a mount of its disk matters here. */
+    boolean isBanned() {
+        return call.settings().request().meta().containsKey("banned");
     }
 
     private Optional<String> outsideCluster(Mount mount) {

@@ -56,10 +56,13 @@ final class MountValidation {
             return MountPoint.notADirectory(call, MountPoint.OTHER_FILE);
         }
         Checked<Source> source = call.finder().find(call.settings(), table);
-        Optional<String> conflict =
-                point.isRefused() ? Optional.empty() : new MountConflicts(call).find(source, point.value(), table);
+        MountConflicts conflicts = new MountConflicts(call);
+        Optional<String> conflict = point.isRefused() ? Optional.empty() : conflicts.find(source, point.value(), table);
         if (conflict.isPresent()) {
             return call.steps().end(Status.INVALID_PARAMETER, conflict.get());
+        }
+        if (conflicts.isBanned()) {
+            return call.steps().ok();
         }
         if (!call.machine().programs().test("mount")) {
             return call.steps().end(Status.NOT_INSTALLED, "the program mount is missing; install util-linux (mount)");

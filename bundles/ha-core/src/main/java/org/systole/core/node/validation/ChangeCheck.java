@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -276,11 +277,18 @@ public final class ChangeCheck implements NodeServices.Service {
                         .filter(node -> AgentTemplate.covers(node.agents(), p.agent()))
                         .forEach(node -> question(p, node, before, after, online, released, secrets)
                                 .filter(q -> q.active() || !DELETING.contains(request.operation()))
-                                // A node is probed also for a resource that it may not run.
-                                .filter(q -> mayRun(after, p, node) || ReservedAddresses.isAddressAgent(p.agent()))
+                                .filter(q -> mayRun(after, p, node) || concernsBannedNodes(p, q))
                                 .ifPresent(q -> sheets.computeIfAbsent(node.node(), n -> new ArrayList<>())
                                         .add(q))));
         return sheets;
+    }
+
+    /** Such a node is probed for an address too, and it may have mounted the disk, as for a backup. */
+    private static boolean concernsBannedNodes(Primitive primitive, Question question) {
+        return ReservedAddresses.isAddressAgent(primitive.agent())
+                || (MissingDependencies.isMount(primitive)
+                        && !Objects.equals(
+                                question.is().get("device"), question.was().get("device")));
     }
 
     /** Empty if the resource was there, with the agent and the parameters that it is to have on this node. */
@@ -320,6 +328,9 @@ public final class ChangeCheck implements NodeServices.Service {
         // No probe precedes the restart, so only the validation can find what the new parameters name on this node.
         if (!primitive.cloned() && node.certainlyInactive(primitive.id()) && wouldRestart(primitive, after, online)) {
             meta.put("active_elsewhere", "true");
+        }
+        if (!mayRun(after, primitive, node)) {
+            meta.put("banned", "true");
         }
         return meta;
     }
