@@ -132,7 +132,7 @@ class ContainersIT {
         cluster.require("node3", "podman rmi localhost/web:1");
         assertThat(cluster.run("node3", "systole failover check web").text())
                 .contains("FAILED        web on node3", "image localhost/web:1 is missing");
-        awaitOutput("node3", "systole status", "failover-check-failed", "localhost/web:1");
+        awaitOutput("node3", "systole why web", "image localhost/web:1 is missing");
 
         cluster.cutPower("node2");
         awaitContainer(instance -> instance.node().equals("node1"));
