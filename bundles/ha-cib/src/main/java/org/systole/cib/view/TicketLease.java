@@ -26,7 +26,8 @@ public record TicketLease(String ticket, long granted, long end) {
                 .map(expires -> new TicketLease(state.id(), granted, expires + offset));
     }
 
-    private static Optional<Long> seconds(Element state, String name) {
+    /** An attribute of a ticket as a number of seconds; empty if it is absent or no number. */
+    public static Optional<Long> seconds(Element state, String name) {
         return state.attribute(name)
                 .filter(text -> text.matches("-?[0-9]{1,15}"))
                 .map(Long::valueOf);

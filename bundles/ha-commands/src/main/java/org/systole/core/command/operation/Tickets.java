@@ -148,8 +148,12 @@ public record Tickets(Session session) {
                     + " will be handled according to their loss-policy; systole ticket standby stops them cleanly");
         }
         Element before = state(ticket).orElse(Element.of("ticket_state", "id", ticket));
-        if (granted && !isTrue(before, GRANTED)) {
-            set.put(LAST_GRANTED, String.valueOf(session.clock().instant().getEpochSecond()));
+        long now = session.clock().instant().getEpochSecond();
+        // A grant that lies ahead of cluster time would make a renewed lease look like a manual ticket.
+        boolean grantIsAhead = set.containsKey(TicketLease.EXPIRES)
+                && TicketLease.seconds(before, LAST_GRANTED).orElse(0L) > now;
+        if ((granted && !isTrue(before, GRANTED)) || grantIsAhead) {
+            set.put(LAST_GRANTED, String.valueOf(now));
             session.effect().substitute(LAST_GRANTED + "=" + set.get(LAST_GRANTED), LAST_GRANTED);
         }
         if (granted && !set.containsKey(TicketLease.EXPIRES)) {
