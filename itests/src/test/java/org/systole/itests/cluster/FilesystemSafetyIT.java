@@ -158,6 +158,9 @@ class FilesystemSafetyIT {
         cluster.require("node1", update);
         assertThat(holders(after)).hasSize(1);
         assertThat(holders(before)).isEmpty();
+
+        cluster.require(other, "umount /var/switched");
+        cluster.configure("constraints", "");
     }
 
     @Test
