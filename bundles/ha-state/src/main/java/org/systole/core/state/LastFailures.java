@@ -18,8 +18,8 @@ import org.systole.core.state.operation.ResourceRecord;
 
 /**
  * The last failed operation of each resource on one node. It outlives the operation history, which loses a failure when
- * the resource starts again. It is only displayed: no rule and no plan reads it, so nodes of an earlier version can do
- * without it.
+ * the resource starts again. No rule reads it, so nodes of an earlier version can do without it. A plan reads
+ * only the parameters of a failed start.
  */
 public record LastFailures(SortedMap<ResourceId, OperationRecord> byResource) {
     public static final LastFailures NONE = new LastFailures(new TreeMap<>());

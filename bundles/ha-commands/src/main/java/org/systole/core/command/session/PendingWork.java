@@ -19,7 +19,7 @@ public final class PendingWork {
 
     /**
      * Whether the cluster has nothing left to do, so that a wait for this resource is in vain. Unknown without quorum.
-     * A fence device, whose start may be retried for ever, affects no other resource.
+     * A fence device, whose start may be retried without end, affects no other resource.
      */
     public static boolean isDoneFor(Session session, Element resource) {
         List<String> members = ResourceTree.primitivesIn(resource);
