@@ -239,6 +239,9 @@ if [ "$name" = systole ]; then
         # shellcheck disable=SC2016
         no_heap='cd "${SYSTOLE_BASE:-/var/lib/systole}" && echo "$(date "+%F %T") ERROR $(head -n 1 run/plugin-calls)"'
         no_heap="$no_heap | tee -a var/log/systole.log"
+        # The default, jspawnhelper, refuses a running JVM after a Java update, and no agent could be started then. Java
+        # reads this property before the main class could set it.
+        launch=-Djdk.lang.Process.launchMechanism=FORK
         # The heap in large pages and one compiler thread: a node's start takes a twentieth less work. Higher
         # thresholds keep the compiler from code that only the start needs. With a dynamic number of threads, the
         # compiler would read the free memory from the kernel after each method.
@@ -247,7 +250,7 @@ if [ "$name" = systole ]; then
             $idle -XX:-UseDynamicNumberOfCompilerThreads -XX:+ExitOnOutOfMemoryError -Djava.awt.headless=true \
             -Djdk.httpserver.maxConnections=200 -Dsun.net.httpserver.nodelay=true -Dsun.net.httpserver.maxReqTime=60 \
             -Dsun.net.httpserver.timerMillis=10000 -Dsun.net.httpserver.maxReqHeaderSize=65536 \
-            --add-opens=java.base/sun.nio.ch=ALL-UNNAMED "-XX:OnOutOfMemoryError=$no_heap" \
+            --add-opens=java.base/sun.nio.ch=ALL-UNNAMED "-XX:OnOutOfMemoryError=$no_heap" $launch \
             $SYSTOLE_JAVA_OPTS -cp "$platform" org.systole.launcher.Main "$home" "$@"
         ;;
     agent | configure | join | migrate)

@@ -26,8 +26,6 @@ public final class Main {
 
     /** Never returns normally: the process ends through {@link ForegroundProcess}. */
     public static void main(String[] args) throws InterruptedException {
-        // The default, jspawnhelper, refuses a running JVM after a Java update. No agent could be started then.
-        System.getProperties().putIfAbsent("jdk.lang.Process.launchMechanism", "FORK");
         List<String> words = Arrays.asList(args).subList(1, args.length);
         if (Subcommand.asksForHelp(words)) {
             System.out.print(LocalSubcommands.NODE.help());
