@@ -1,6 +1,7 @@
 package org.systole.core.transition;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -8,9 +9,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.cib.view.resource.Primitive;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.Unusual;
 import org.systole.core.state.operation.ResourceRecord;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
@@ -22,12 +25,14 @@ import org.systole.policy.Plan;
 final class RequiredProbes {
     private final Plan plan;
     private final ClusterState state;
+    private final Instant now;
     private final SortedSet<String> scheduled = new TreeSet<>();
     private boolean planRead;
 
-    RequiredProbes(Plan plan, ClusterState state) {
+    RequiredProbes(Plan plan, ClusterState state, Instant now) {
         this.plan = plan;
         this.state = state;
+        this.now = now;
     }
 
     /** The probes that an action needs before it can be admitted. Each is returned only once. */
@@ -57,6 +62,19 @@ final class RequiredProbes {
         return List.copyOf(probes);
     }
 
+    /** A plan probes only where no history is, but a lasting failure keeps its history when a hold ends. */
+    List<Action.ResourceAction> despiteHistory() {
+        List<Action.ResourceAction> probes = new ArrayList<>();
+        for (NodeRecord node : state.nodes().values()) {
+            node.resources(Unusual.UNCONFIRMED, state.facts()).forEach((id, record) -> {
+                if (node.online() && record.pending().isEmpty()) {
+                    state.facts().primitive(id).ifPresent(primitive -> probes.add(probe(id, primitive, node)));
+                }
+            });
+        }
+        return List.copyOf(probes);
+    }
+
     /** A cleanup or a restart can leave a resource unknown on a node that its scope no longer includes. */
     List<Action.ResourceAction> outsideScopes() {
         List<Action.ResourceAction> probes = new ArrayList<>();
@@ -67,15 +85,8 @@ final class RequiredProbes {
                 .values()
                 .forEach(node -> node.resources().forEach((id, record) -> {
                     if (record.history().isEmpty() && !state.scopeOf(id).test(node.node())) {
-                        Primitive primitive = state.view().primitive(id).orElseThrow();
-                        Action.ResourceAction probe = new Action.ResourceAction(
-                                Action.Operation.PROBE,
-                                id,
-                                id,
-                                node.node(),
-                                Duration.ZERO,
-                                primitive.operation("monitor", Duration.ZERO).timeout(),
-                                Optional.of(primitive.definition()));
+                        Action.ResourceAction probe =
+                                probe(id, state.view().primitive(id).orElseThrow(), node);
                         if (isUnprobed(node, probe) && schedule(probe, node.node())) {
                             probes.add(probe);
                         }
@@ -109,6 +120,17 @@ final class RequiredProbes {
             }
         }
         return scheduled.add(action.resource() + " " + node);
+    }
+
+    private Action.ResourceAction probe(ResourceId id, Primitive primitive, NodeRecord node) {
+        return new Action.ResourceAction(
+                Action.Operation.PROBE,
+                id,
+                id,
+                node.node(),
+                Duration.ZERO,
+                primitive.operation("monitor", Duration.ZERO).timeout(),
+                Optional.of(node.configured(primitive, state.view(), now)));
     }
 
     private Action.ResourceAction probe(Action.ResourceAction action, Primitive primitive, NodeId node) {

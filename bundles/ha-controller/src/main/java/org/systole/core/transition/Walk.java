@@ -3,6 +3,7 @@ package org.systole.core.transition;
 import static org.systole.policy.Action.Operation.MIGRATE_FROM;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -96,6 +97,7 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
         }
         UnprobedTargets.postponed(plan, state, collector.intents).forEach(collector::postpone);
         collector.requiredProbes.outsideScopes().forEach(collector::operate);
+        collector.requiredProbes.despiteHistory().forEach(collector::operate);
         for (SentCopies.NextStep next : SentCopies.nextSteps(state)) {
             if (stopsSender(plan, next)) {
                 collector.stopOnTarget(next);
@@ -209,7 +211,7 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
             this.present = present;
             this.digests = digests;
             this.at = at;
-            this.requiredProbes = new RequiredProbes(plan, state);
+            this.requiredProbes = new RequiredProbes(plan, state, Instant.ofEpochSecond(at));
         }
 
         Collector at(Plan.Step next) {

@@ -14,6 +14,8 @@ public enum Unusual {
 
     /** It may run, or is being started, with something else than is configured. */
     OUTDATED,
+    /** It must be probed again, although it has a history. */
+    UNCONFIRMED,
     /** Its start is pending. */
     STARTING,
     /** It may be active, and has an exclusive claim. */
@@ -41,6 +43,8 @@ public enum Unusual {
                                 .filter(known ->
                                         !known.fencing() && known.parameters().containsValue(KeptSecrets.REFERENCE))
                                 .isPresent();
+            case UNCONFIRMED ->
+                record.known() == Known.UNKNOWN && !record.history().isEmpty();
             case STARTING -> record.isStarting();
             case CLAIMING -> record.claim().isPresent() && !record.certainlyInactive();
             case UNCONFIGURED -> facts.of(id).isEmpty();

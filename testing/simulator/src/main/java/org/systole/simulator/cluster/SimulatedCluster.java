@@ -17,9 +17,7 @@ import org.systole.cib.Element;
 import org.systole.cib.change.NodesChange.Pace;
 import org.systole.core.model.Incarnation;
 import org.systole.core.request.Verb;
-import org.systole.core.state.ClusterState;
 import org.systole.core.state.Life;
-import org.systole.core.state.machine.LastingFailures;
 import org.systole.core.state.operation.ResourceRecord;
 import org.systole.simulator.Agenda;
 import org.systole.simulator.SimulatedLog;
@@ -302,12 +300,10 @@ public final class SimulatedCluster implements ObservedCluster, SimulatedLog.Env
         machine(node).services.putIfAbsent(resource, new Machine.Service(new TreeMap<>()));
     }
 
-    /** Whether the resource is recorded as stopped on the node, without a failure other than a crash. */
+    /** Whether the resource is recorded as stopped on the node. */
     public boolean hasFoundStopped(NodeId node, String resource) {
-        ClusterState state = log.committed();
-        ResourceId id = new ResourceId(resource);
-        ResourceRecord record = state.node(node).resources().get(id);
-        return record != null && record.certainlyInactive() && !LastingFailures.exist(state, state.node(node), id);
+        ResourceRecord record = log.committed().node(node).resources().get(new ResourceId(resource));
+        return record != null && record.certainlyInactive();
     }
 
     /** An operator moves a service without the cluster, if that runs on one other machine. */

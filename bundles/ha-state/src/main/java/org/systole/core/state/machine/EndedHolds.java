@@ -7,6 +7,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeAttributes;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.operation.Known;
 import org.systole.core.state.operation.ResourceRecord;
 
 /**
@@ -61,7 +62,7 @@ final class EndedHolds {
             if (node.online() && isReleased(resource, node, earlier)) {
                 if (record.isProbing()) {
                     next = next.with(resource, record.withOutdatedProbe());
-                } else if (History.saysOnlyStopped(state, node, resource)) {
+                } else if (History.saysOnlyStopped(node, resource)) {
                     next = unprobed(state, next, resource);
                 }
             }
@@ -71,11 +72,16 @@ final class EndedHolds {
 
     /**
      * Has a stopped resource probed again. On a node in maintenance, the probe may well fail, and no stop could follow.
-     * That would block the resource everywhere, so only a probe that finds it running counts there.
+     * That would block the resource everywhere, so only a probe that finds it running counts there. A lasting
+     * failure keeps its history, because only a cleanup may end it.
      */
     static NodeRecord unprobed(ClusterState state, NodeRecord node, ResourceId resource) {
+        ResourceRecord record = node.resources().get(resource);
+        if (LastingFailures.exist(state, node, resource)) {
+            return node.with(resource, record.withKnown(Known.UNKNOWN));
+        }
         return NodeAttributes.isTrue(state, node.node(), MAINTENANCE)
-                ? node.with(resource, node.resources().get(resource).awaitingOptionalProbe())
+                ? node.with(resource, record.awaitingOptionalProbe())
                 : node.without(resource);
     }
 

@@ -92,24 +92,20 @@ public class History {
             settleNotRun(result, record);
         } else {
             settleIntent(result, record, record.pending().get().intent());
-            if (record.hasOutdatedProbe() && saysOnlyStopped(state, node, result.resource())) {
+            if (record.hasOutdatedProbe() && saysOnlyStopped(node, result.resource())) {
                 node = EndedHolds.unprobed(state, node, result.resource());
             }
         }
     }
 
-    /**
-     * Whether a probe can replace the record. An operation needs its result, and a lasting failure needs a cleanup.
-     * Any other failure has ended with the stop, and its fail count is not part of the record.
-     */
-    static boolean saysOnlyStopped(ClusterState state, NodeRecord node, ResourceId resource) {
+    /** Whether the resource is stopped, with no operation in progress and no shutdown lock. */
+    static boolean saysOnlyStopped(NodeRecord node, ResourceId resource) {
         ResourceRecord record = node.resources().get(resource);
         return record != null
                 && record.certainlyInactive()
                 && record.pending().isEmpty()
                 && record.lockedSince() == 0
-                && !record.isFenceDevice()
-                && !LastingFailures.exist(state, node, resource);
+                && !record.isFenceDevice();
     }
 
     private void refuse(Entry.Result result, String why) {
@@ -202,7 +198,7 @@ public class History {
         return state.level() >= LogLevel.PROBE_KEEPS_STOP
                 && intent.isProbe()
                 && line.asExpected()
-                && record.known() == Known.STOPPED
+                && (record.known() == Known.STOPPED || record.known() == Known.UNKNOWN)
                 && record.history().containsKey(failureId(result))
                 && record.history().containsKey(lastId(result));
     }
