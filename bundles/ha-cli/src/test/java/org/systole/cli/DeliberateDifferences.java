@@ -8,6 +8,9 @@ import org.systole.cli.DifferentialCommandsTest.Comparison;
  * reasons.
  */
 final class DeliberateDifferences {
+    private static final String HOLD =
+            ".*\\{name=(is-managed, value=false|target-role, value=Stopped|maintenance, value=true)}";
+
     private DeliberateDifferences() {}
 
     /** Empty if the difference is not deliberate. */
@@ -30,6 +33,13 @@ final class DeliberateDifferences {
                         "crm_resource \\S+ (grp|outer|inner) (-m|--meta) (-[pd]|--set-parameter|--delete-parameter) .*")
                 && onlyChangesMore(result)) {
             return "a meta attribute of a group reaches every member";
+        }
+        if (ours == 0
+                && line.matches("cibadmin (-R|--replace) .*")
+                && result.theirs().without(result.ours()).isEmpty()
+                && result.ours().without(result.theirs()).stream().allMatch(pair -> pair.matches(HOLD))
+                && (result.ours().output() + result.ours().errors()).contains("These holds stay")) {
+            return "a hold outlasts a replacement that does not state its value";
         }
         if (line.contains(" -z ")
                 && (result.theirs().code() == 139 || (result.theirs().code() == 78 && ours == 0))) {

@@ -74,14 +74,15 @@ final class ChassisForecast {
         StatusModel status = status();
         Forecast forecast = status.ifLost(victim.value());
         simulation.tale("---- loss of " + victim + " from " + places + ": " + forecast);
-        require(
-                forecast.survived() || !status.healthWithForecasts().problems().isEmpty(),
-                "R1 HEALTHY promises a failover");
+        // A forecast that depends on future promotion scores says so, and is no problem. R3 still judges it.
+        boolean recovers = forecast.survived()
+                || (forecast.unknown().isPresent() && forecast.lostServices().isEmpty());
+        require(recovers || !status.healthWithForecasts().problems().isEmpty(), "R1 HEALTHY promises a failover");
         require(forecast.obstacle().isEmpty(), "R4 a worker that cannot be fenced hinders no other failover");
         cluster.cutPower(victim);
         long cut = simulation.agenda.now();
         // A worker is fenced only if that lets something start, which R3 checks.
-        if (!simulation.isWorker(victim) || forecast.survived()) {
+        if (!simulation.isWorker(victim) || recovers) {
             cluster.expect(
                     "R2 the node is fenced",
                     0,

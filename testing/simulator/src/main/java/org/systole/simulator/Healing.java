@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.ResourceId;
 import org.systole.core.request.Verb;
+import org.systole.core.state.DuplicateMachines;
 import org.systole.core.state.NodeRecord;
 import org.systole.simulator.Options.Check;
 
@@ -85,7 +86,18 @@ final class Healing {
         Changes.services(simulation.log.committed().configuration())
                 .forEach(s -> simulation.operators.ask(
                         new Verb.CleanUp(new ResourceId(s.id()), Optional.empty(), "simulator")));
+        rebootRefusedWorkers();
         simulation.names().forEach(simulation::startProcess);
+    }
+
+    /** The manual's remedy for a worker whose fence device has wrongly reported it as off. */
+    private void rebootRefusedWorkers() {
+        for (SimulatedNode process : List.copyOf(simulation.processes().values())) {
+            if (DuplicateMachines.isUncontrolled(simulation.log.committed(), process.node, process.incarnation())) {
+                simulation.powerCut(process.node);
+                simulation.boot(process.node);
+            }
+        }
     }
 
     /** Whether all is as it should be in time; what is not then is a violation. */

@@ -125,10 +125,11 @@ class OperationSettingsTest {
     void aSecretInAnOperationsParameterIsRevealedToTheAgent() throws IOException {
         start("""
                 <op id='m' name='monitor' interval='100ms'><instance_attributes id='ma'>
-                  <nvpair id='m1' name='check' value='lrm://'/></instance_attributes></op>
+                  <nvpair id='m1' name='check' value='plain'/></instance_attributes></op>
                 """);
 
         cluster.succeed("cibsecret", "set", "web", "check", "hunter2");
+        modify("<nvpair id='m1' name='check' value='lrm://'/>");
 
         cluster.awaitCall(
                 "monitor", request -> "hunter2".equals(request.parameters().get("check")));
