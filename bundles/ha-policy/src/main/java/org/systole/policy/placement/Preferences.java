@@ -39,6 +39,7 @@ final class Preferences {
     private final NodeCriteria circumstances;
     private final Locations locations;
     private final Pins pins;
+    private final InterleavedMoves interleavedMoves;
     private final Map<ResourceId, int[]> located = new LinkedHashMap<>();
     /** The nodes without an agent, by agent. */
     private final Map<String, List<NodeStatus>> lacking = new LinkedHashMap<>();
@@ -58,6 +59,7 @@ final class Preferences {
         this.causes = causes;
         this.failures = new Failures(snapshot, instances, health, causes, corrections.crashes());
         this.circumstances = new NodeCriteria(snapshot, health, causes);
+        this.interleavedMoves = new InterleavedMoves(snapshot, instances, health, causes);
     }
 
     /**
@@ -95,6 +97,7 @@ final class Preferences {
         failures.rule(instance, scores);
         agents(instance, scores);
         secrets(instance, scores);
+        interleavedMoves.restrict(instance, scores);
         return scores;
     }
 

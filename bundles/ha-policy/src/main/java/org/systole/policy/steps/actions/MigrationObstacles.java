@@ -14,8 +14,9 @@ import java.util.stream.Stream;
  * Migrating Resources).
  *
  * @param byThen the orderings, by the instance that acts second
+ * @param stopsDependentsFirst whether a fresh start of any single prerequisite is an obstacle, as it is within a group
  */
-record MigrationObstacles(Map<ResourceActions, List<Ordering>> byThen) {
+record MigrationObstacles(Map<ResourceActions, List<Ordering>> byThen, boolean stopsDependentsFirst) {
     /** The obstacle for the second instance of a mandatory ordering. */
     Optional<Event> of(Ordering ordering) {
         if (ordering.thenAct() != Act.START || !ordering.symmetrical()) {
@@ -30,8 +31,15 @@ record MigrationObstacles(Map<ResourceActions, List<Ordering>> byThen) {
                                 : ordering.event().who(),
                         up.opposite()))
                 .or(() -> Optional.of(ordering.event())
-                        .filter(start ->
-                                ordering.inGroup() && ordering.first().get(0).renews(up)));
+                        .filter(_ -> restartsWithFirst(ordering)
+                                && ordering.first().get(0).renews(up)));
+    }
+
+    private boolean restartsWithFirst(Ordering ordering) {
+        return ordering.inGroup()
+                || (stopsDependentsFirst
+                        && ordering.renewal() == Ordering.Renewal.ALWAYS
+                        && ordering.first().size() == 1);
     }
 
     /**

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.systole.cib.view.resource.Primitive;
+import org.systole.policy.Origin;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.ResourceState;
 import org.systole.policy.state.Role;
@@ -26,6 +27,7 @@ public final class OrderingUpdates {
     private final MandatoryDependents followers;
     private final Deque<ResourceActions> queue = new ArrayDeque<>();
     private final Set<ResourceActions> queued = new LinkedHashSet<>();
+    private final MigrationObstacles obstacles;
 
     /** An ordering, and whether one of its resources has changed since it was last applied. */
     private static final class Tracked {
@@ -42,8 +44,9 @@ public final class OrderingUpdates {
         }
     }
 
-    private OrderingUpdates(List<Ordering> relations, MandatoryDependents followers) {
+    private OrderingUpdates(List<Ordering> relations, MandatoryDependents followers, Origin origin) {
         this.followers = followers;
+        this.obstacles = new MigrationObstacles(byThen, origin.stopsDependentsFirst());
         for (Ordering relation : relations) {
             Tracked tracked = new Tracked(relation);
             for (ResourceActions first : relation.first()) {
@@ -60,8 +63,9 @@ public final class OrderingUpdates {
     }
 
     /** Runs to the end; the works change in place. */
-    public static void run(List<ResourceActions> works, List<Ordering> relations, MandatoryDependents followers) {
-        OrderingUpdates propagation = new OrderingUpdates(relations, followers);
+    public static void run(
+            List<ResourceActions> works, List<Ordering> relations, MandatoryDependents followers, Origin origin) {
+        OrderingUpdates propagation = new OrderingUpdates(relations, followers, origin);
         works.forEach(propagation::touched);
         do {
             propagation.settle();
@@ -95,7 +99,7 @@ public final class OrderingUpdates {
             }
             ResourceActions then = tracked.relation.then();
             if (then.migrates()) {
-                new MigrationObstacles(byThen).onSource(then).ifPresent(event -> forbidMigration(then, event));
+                obstacles.onSource(then).ifPresent(event -> forbidMigration(then, event));
             }
         }
         for (Ordering relation : byThen.getOrDefault(work, List.of())) {
@@ -128,7 +132,7 @@ public final class OrderingUpdates {
 
     private void unmovable(Ordering relation, ResourceActions then) {
         if (then.migrates()) {
-            new MigrationObstacles(byThen).of(relation).ifPresent(event -> forbidMigration(then, event));
+            obstacles.of(relation).ifPresent(event -> forbidMigration(then, event));
         }
     }
 

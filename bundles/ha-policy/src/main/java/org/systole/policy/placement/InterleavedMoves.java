@@ -1,0 +1,69 @@
+package org.systole.policy.placement;
+
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.systole.api.model.NodeId;
+import org.systole.cib.view.Colocation;
+import org.systole.cib.view.rule.Score;
+import org.systole.policy.ClusterSnapshot;
+import org.systole.policy.state.Instance;
+import org.systole.policy.state.Instances;
+import org.systole.policy.state.NodeStatus;
+import org.systole.policy.state.NodeStatuses;
+import org.systole.policy.state.ResourceState;
+import org.systole.policy.state.RuntimeResource;
+
+/**
+ * An asymmetrical order does not bind a running instance of an interleaved clone to its prerequisite. But a move needs
+ * a start, so the instance leaves a usable node only for one on which the prerequisite runs.
+ */
+final class InterleavedMoves {
+    private final List<Colocation> orders;
+    private final Instances instances;
+    private final NodeStatuses health;
+    private final Causes causes;
+
+    InterleavedMoves(ClusterSnapshot snapshot, Instances instances, NodeStatuses health, Causes causes) {
+        this.orders = snapshot.origin().placesInterleaved()
+                ? ImpliedColocations.of(snapshot.configuration(), false).toList()
+                : List.of();
+        this.instances = instances;
+        this.health = health;
+        this.causes = causes;
+    }
+
+    /** Bans the nodes to which the instance cannot move. */
+    void restrict(Instance instance, int[] scores) {
+        if (orders.isEmpty() || instance.active().size() != 1) {
+            return;
+        }
+        NodeStatus home = health.node(instance.active().getFirst().node());
+        if (home.canRun() && scores[home.index()] >= 0) {
+            orders.stream()
+                    .filter(order -> order.dependent().equals(instance.top()))
+                    .forEach(order -> restrict(instance, home, order, scores));
+        }
+    }
+
+    private void restrict(Instance instance, NodeStatus home, Colocation order, int[] scores) {
+        Set<NodeId> ready = instances.unit(order.primary()).stream()
+                .flatMap(RuntimeResource::instances)
+                .flatMap(prerequisite -> prerequisite.active().stream())
+                .map(ResourceState::node)
+                .collect(Collectors.toCollection(TreeSet::new));
+        for (NodeStatus node : health.nodes()) {
+            if (node.index() != home.index() && scores[node.index()] >= 0 && !ready.contains(node.id())) {
+                scores[node.index()] = Score.MINUS_INFINITY;
+                causes.add(
+                        instance,
+                        node,
+                        "ORDER",
+                        order.id(),
+                        Score.MINUS_INFINITY,
+                        order.primary() + " does not run on node " + node.id() + " (" + order.id() + ")");
+            }
+        }
+    }
+}
