@@ -144,7 +144,8 @@ public final class WorkerCheck implements Check {
         if (watched.outlivedFencing && !confirmedByHand) {
             cluster.report("copy-outlived-fencing", "a copy of " + copy.name + " has joined after a power fencing");
         }
-        if (watched.beganWhileOff && isOff(copy.name) && (isLeftOff(state, copy.name) || hasOnlyFaults())) {
+        boolean canRead = state.coordinator().filter(cluster::isWitness).isEmpty();
+        if (canRead && watched.beganWhileOff && isOff(copy.name) && (isLeftOff(state, copy.name) || hasOnlyFaults())) {
             cluster.report("copy-joined-while-off", "a copy has joined, although " + copy.name + " is switched off");
         }
         if (isProtected(copy.name)) {
