@@ -73,6 +73,13 @@ public final class Network {
         }
     }
 
+    /** A shorter timeout also applies to a silence that has already begun. */
+    void timingsChanged(NodeProcess process) {
+        if (!silentSince.getOrDefault(process.node(), new TreeMap<>()).isEmpty()) {
+            cluster.busyWithin(500, 700, () -> awaitSilence(process));
+        }
+    }
+
     /** The timeout may have grown since the silence began. */
     private void awaitSilence(NodeProcess process) {
         updateView(process);

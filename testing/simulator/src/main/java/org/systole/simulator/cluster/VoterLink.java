@@ -121,6 +121,7 @@ final class VoterLink extends NodeLink implements Membership, Outliving.VoterLog
     @Override
     void setTimings(Duration keepalive, Duration deadtime) {
         gateway.setDeadtime(deadtime);
+        cluster.network.timingsChanged(process);
     }
 
     @Override
