@@ -247,9 +247,9 @@ public final class WorkerCheck implements Check {
         }
     }
 
-    /** A worker without a power device follows {@code no-quorum-policy=fence}, and its new boot may be a copy. */
+    /** With tickets or without a power device, a worker follows the quorum policy. Its new boot may be a copy. */
     private boolean hasResetItself(NodeId worker) {
-        return !cluster.devices.canCutPower(worker)
+        return (hasTickets() || !cluster.devices.canCutPower(worker))
                 && facts.episode()
                         .seen(Observation.Kind.POWER_LOST)
                         .anyMatch(seen ->
@@ -282,10 +282,14 @@ public final class WorkerCheck implements Check {
                         .noneMatch(worker -> step.words().contains(worker.value()));
     }
 
+    private boolean hasTickets() {
+        return facts.configured().constraints("rsc_ticket").findAny().isPresent();
+    }
+
     /** A move is none: the placement may change when a voter's services need room. */
     private boolean isInterruption(Observation stop) {
         return cluster.isWorker(stop.node())
-                && facts.configured().constraints("rsc_ticket").findAny().isEmpty()
+                && !hasTickets()
                 && facts.configured().devices().stream()
                         .allMatch(device -> device.agent().endsWith(FenceDevices.POWER))
                 && facts.configured()
