@@ -104,10 +104,10 @@ public final class Decisions {
         new PossiblyActive(snapshot, instances).keepFromStarting(works, health);
         Orderings relations = Orderings.of(snapshot, instances, works);
         MandatoryDependents followers = MandatoryDependents.of(snapshot, instances, works);
-        OrderingUpdates.run(List.copyOf(works.values()), relations.all(), followers, snapshot.origin());
+        OrderingUpdates.run(List.copyOf(works.values()), relations.all(), followers);
         OrphanOrder orphans = new OrphanOrder(snapshot, works.values());
         if (orphans.requireStops(health.quorate())) {
-            OrderingUpdates.run(List.copyOf(works.values()), relations.all(), followers, snapshot.origin());
+            OrderingUpdates.run(List.copyOf(works.values()), relations.all(), followers);
         }
         return new Decisions(works, relations, unfencing, orphans);
     }

@@ -14,9 +14,8 @@ import java.util.stream.Stream;
  * Migrating Resources).
  *
  * @param byThen the orderings, by the instance that acts second
- * @param stopsDependentsFirst whether a fresh start of any single prerequisite is an obstacle, as it is within a group
  */
-record MigrationObstacles(Map<ResourceActions, List<Ordering>> byThen, boolean stopsDependentsFirst) {
+record MigrationObstacles(Map<ResourceActions, List<Ordering>> byThen) {
     /** The obstacle for the second instance of a mandatory ordering. */
     Optional<Event> of(Ordering ordering) {
         if (ordering.thenAct() != Act.START || !ordering.symmetrical()) {
@@ -31,15 +30,8 @@ record MigrationObstacles(Map<ResourceActions, List<Ordering>> byThen, boolean s
                                 : ordering.event().who(),
                         up.opposite()))
                 .or(() -> Optional.of(ordering.event())
-                        .filter(_ -> restartsWithFirst(ordering)
-                                && ordering.first().get(0).renews(up)));
-    }
-
-    private boolean restartsWithFirst(Ordering ordering) {
-        return ordering.inGroup()
-                || (stopsDependentsFirst
-                        && ordering.renewal() == Ordering.Renewal.ALWAYS
-                        && ordering.first().size() == 1);
+                        .filter(start ->
+                                ordering.inGroup() && ordering.first().get(0).renews(up)));
     }
 
     /**

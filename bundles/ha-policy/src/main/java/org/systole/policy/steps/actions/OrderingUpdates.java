@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.systole.cib.view.resource.Primitive;
-import org.systole.policy.Origin;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.ResourceState;
 import org.systole.policy.state.Role;
@@ -27,7 +26,6 @@ public final class OrderingUpdates {
     private final MandatoryDependents followers;
     private final Deque<ResourceActions> queue = new ArrayDeque<>();
     private final Set<ResourceActions> queued = new LinkedHashSet<>();
-    private final MigrationObstacles obstacles;
 
     /** An ordering, and whether one of its resources has changed since it was last applied. */
     private static final class Tracked {
@@ -44,9 +42,8 @@ public final class OrderingUpdates {
         }
     }
 
-    private OrderingUpdates(List<Ordering> relations, MandatoryDependents followers, Origin origin) {
+    private OrderingUpdates(List<Ordering> relations, MandatoryDependents followers) {
         this.followers = followers;
-        this.obstacles = new MigrationObstacles(byThen, origin.stopsDependentsFirst());
         for (Ordering relation : relations) {
             Tracked tracked = new Tracked(relation);
             for (ResourceActions first : relation.first()) {
@@ -63,9 +60,8 @@ public final class OrderingUpdates {
     }
 
     /** Runs to the end; the works change in place. */
-    public static void run(
-            List<ResourceActions> works, List<Ordering> relations, MandatoryDependents followers, Origin origin) {
-        OrderingUpdates propagation = new OrderingUpdates(relations, followers, origin);
+    public static void run(List<ResourceActions> works, List<Ordering> relations, MandatoryDependents followers) {
+        OrderingUpdates propagation = new OrderingUpdates(relations, followers);
         works.forEach(propagation::touched);
         do {
             propagation.settle();
@@ -99,7 +95,7 @@ public final class OrderingUpdates {
             }
             ResourceActions then = tracked.relation.then();
             if (then.migrates()) {
-                obstacles.onSource(then).ifPresent(event -> forbidMigration(then, event));
+                new MigrationObstacles(byThen).onSource(then).ifPresent(event -> forbidMigration(then, event));
             }
         }
         for (Ordering relation : byThen.getOrDefault(work, List.of())) {
@@ -132,7 +128,7 @@ public final class OrderingUpdates {
 
     private void unmovable(Ordering relation, ResourceActions then) {
         if (then.migrates()) {
-            obstacles.of(relation).ifPresent(event -> forbidMigration(then, event));
+            new MigrationObstacles(byThen).of(relation).ifPresent(event -> forbidMigration(then, event));
         }
     }
 
