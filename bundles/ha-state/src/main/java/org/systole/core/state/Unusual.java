@@ -43,8 +43,7 @@ public enum Unusual {
                                 .filter(known ->
                                         !known.fencing() && known.parameters().containsValue(KeptSecrets.REFERENCE))
                                 .isPresent();
-            case UNCONFIRMED ->
-                record.known() == Known.UNKNOWN && !record.history().isEmpty();
+            case UNCONFIRMED -> record.awaitsProbeDespiteHistory();
             case STARTING -> record.isStarting();
             case CLAIMING -> record.claim().isPresent() && !record.certainlyInactive();
             case UNCONFIGURED -> facts.of(id).isEmpty();

@@ -2,10 +2,15 @@ package org.systole.core.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.core.model.Incarnation;
+import org.systole.core.state.operation.IntentId;
 import org.systole.core.state.operation.Known;
+import org.systole.core.state.operation.OperationRecord.Ended;
 
 class EndedHoldsTest {
     private StateBuilder cluster = running(StateBuilder.cluster("n1", "n2", "n3"), LogLevel.NEWEST);
@@ -54,6 +59,29 @@ class EndedHoldsTest {
 
         assertThat(cluster.known("web", "n2")).isEqualTo(Known.STOPPED);
         assertThat(cluster.known("web", "n3")).isEqualTo(Known.FAILED_PROMOTED);
+    }
+
+    @Test
+    void aLastingFailureOutlastsTheProbeOfANodeWithoutTheAgent() {
+        cluster.intent("stop", "web", "n2").result("web", "n2", 1);
+        cluster.intent("stop", "web", "n2").result("web", "n2", 0);
+        NodeRecord before = cluster.node("n2");
+        maintenance("n1", true);
+        maintenance("n1", false);
+        assertThat(cluster.known("web", "n2")).isEqualTo(Known.UNKNOWN);
+
+        Incarnation life = before.incarnation().orElseThrow();
+        ResourceId web = new ResourceId("web");
+        cluster.apply(new Entry.Agents(before.node(), life, StateBuilder.published(), 100));
+        cluster.restored().intent("monitor", "web", "n2");
+        IntentId probe =
+                cluster.node("n2").resources().get(web).pending().orElseThrow().id();
+        Entry.Result notRun = new Entry.Result(web, "monitor", 0, probe, true, Ended.NOT_INSTALLED, 5, "", "", 0);
+        cluster.apply(new Entry.Results(before.node(), life, List.of(notRun), 100));
+
+        assertThat(cluster.known("web", "n2")).isEqualTo(Known.STOPPED);
+        assertThat(cluster.node("n2").resources().get(web).history())
+                .isEqualTo(before.resources().get(web).history());
     }
 
     @Test

@@ -24,7 +24,7 @@ final class EndedHolds {
     private EndedHolds(ClusterState state) {
         this.state = state;
         this.nodesInMaintenance = state.nodes().values().stream()
-                .filter(node -> NodeAttributes.isTrue(state, node.node(), MAINTENANCE))
+                .filter(node -> isInMaintenance(state, node))
                 .toList();
     }
 
@@ -43,7 +43,11 @@ final class EndedHolds {
     private static boolean changesHeldNode(ClusterState before, ClusterState after) {
         return before.nodes().values().stream()
                 .filter(node -> node != after.nodes().get(node.node()))
-                .anyMatch(node -> NodeAttributes.isTrue(before, node.node(), MAINTENANCE));
+                .anyMatch(node -> isInMaintenance(before, node));
+    }
+
+    static boolean isInMaintenance(ClusterState state, NodeRecord node) {
+        return NodeAttributes.isTrue(state, node.node(), MAINTENANCE);
     }
 
     private boolean holdsAny() {
@@ -80,7 +84,7 @@ final class EndedHolds {
         if (LastingFailures.exist(state, node, resource)) {
             return node.with(resource, record.withKnown(Known.UNKNOWN));
         }
-        return NodeAttributes.isTrue(state, node.node(), MAINTENANCE)
+        return isInMaintenance(state, node)
                 ? node.with(resource, record.awaitingOptionalProbe())
                 : node.without(resource);
     }
@@ -109,6 +113,6 @@ final class EndedHolds {
 
     private static boolean mayRun(ResourceId resource, NodeRecord node) {
         ResourceRecord record = node.resources().get(resource);
-        return record != null && record.mayRun();
+        return record != null && record.mayRun() && !record.awaitsProbeDespiteHistory();
     }
 }

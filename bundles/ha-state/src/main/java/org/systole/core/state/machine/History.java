@@ -88,6 +88,8 @@ public class History {
             refuse(result, "intent " + result.intent() + " is not pending");
         } else if (record.pending().get().intent().notice().isPresent()) {
             settleNotice(result, record, record.pending().get().intent());
+        } else if (isExcusedProbe(result, record)) {
+            put(result.resource(), record.withoutPending().withKnown(Known.STOPPED));
         } else if (result.notRun()) {
             settleNotRun(result, record);
         } else {
@@ -108,6 +110,18 @@ public class History {
                 && !record.isFenceDevice();
     }
 
+    /** A record that has kept its history counts as stopped in the same cases as one without; see {@link EndedHolds}. */
+    private boolean isExcusedProbe(Entry.Result result, ResourceRecord record) {
+        Intent intent = record.pending().orElseThrow().intent();
+        if (!intent.isProbe() || !record.awaitsProbeDespiteHistory()) {
+            return false;
+        }
+        return result.notRun()
+                ? !offers(node.agents(), record)
+                : EndedHolds.isInMaintenance(state, node)
+                        && isFailure(line(result, intent, ended(result), result.rc()));
+    }
+
     private void refuse(Entry.Result result, String why) {
         refusals.add("result of " + result.operation() + " of " + result.resource() + " dropped: " + why);
     }
@@ -118,7 +132,7 @@ public class History {
      */
     private void settleNotRun(Entry.Result result, ResourceRecord record) {
         Intent intent = record.pending().orElseThrow().intent();
-        boolean unheard = intent.isProbe() && record.awaitsFirstProbe();
+        boolean unheard = intent.isProbe() && record.awaitsFirstProbe() && !record.awaitsProbeDespiteHistory();
         if (unheard && offers(node.agents(), record)) {
             node = node.without(result.resource());
         } else if (unheard) {

@@ -120,9 +120,14 @@ public record ResourceRecord(
         return known == Known.STOPPED && history.isEmpty() && lockedSince == 0;
     }
 
+    /** Whether it was stopped when a hold ended, and has kept its history for the probe that is due. */
+    public boolean awaitsProbeDespiteHistory() {
+        return known == Known.UNKNOWN && !history.isEmpty();
+    }
+
     /** Whether nothing says that it may be active, so that a missing agent means that it is not. */
     public boolean awaitsFirstProbe() {
-        return known == Known.UNHEARD || awaitsOptionalProbe();
+        return known == Known.UNHEARD || awaitsOptionalProbe() || awaitsProbeDespiteHistory();
     }
 
     /** Nothing known yet in this boot. */
