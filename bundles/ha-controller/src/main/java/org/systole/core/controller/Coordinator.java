@@ -233,10 +233,12 @@ public final class Coordinator {
             postponed = List.of();
             planning.askAgain();
         }
-        if (!known.leadership.self() || !known.inMajority()) {
+        if (!known.inMajority()) {
             return;
         }
-        if (!known.hasProvedTerm()) {
+        if (!known.leadership.self()) {
+            observed.uncontrolled().decide();
+        } else if (!known.hasProvedTerm()) {
             known.submitOnce(this, "term", barrier(known.at(), false));
         } else if (LogLevel.isLegacy(known.state)) {
             raiseLevel();

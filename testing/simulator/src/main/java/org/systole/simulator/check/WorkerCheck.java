@@ -144,8 +144,9 @@ public final class WorkerCheck implements Check {
         if (watched.outlivedFencing && !confirmedByHand) {
             cluster.report("copy-outlived-fencing", "a copy of " + copy.name + " has joined after a power fencing");
         }
-        boolean canRead = state.coordinator().filter(cluster::isWitness).isEmpty();
-        if (canRead && watched.beganWhileOff && isOff(copy.name) && (isLeftOff(state, copy.name) || hasOnlyFaults())) {
+        boolean awaitsDevice = isLeftOff(state, copy.name)
+                && (state.coordinator().filter(cluster::isWitness).isEmpty() || !cluster.devices.hasFault());
+        if (watched.beganWhileOff && isOff(copy.name) && (awaitsDevice || hasOnlyFaults())) {
             cluster.report("copy-joined-while-off", "a copy has joined, although " + copy.name + " is switched off");
         }
         if (isProtected(copy.name)) {
@@ -188,7 +189,7 @@ public final class WorkerCheck implements Check {
         return facts.configured().hasFencing() && !cluster.devices.suppliesPower(cluster.machine(worker));
     }
 
-    /** Then even a device that fails must not let the copy in. */
+    /** Then even a device that fails must not let the copy in, unless a witness coordinates. */
     private boolean isLeftOff(ClusterState state, NodeId worker) {
         return !confirmedByHand
                 && facts.episode().configurations.size() == 1

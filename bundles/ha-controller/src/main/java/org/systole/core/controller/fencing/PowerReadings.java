@@ -8,12 +8,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.core.controller.event.Effect;
 import org.systole.core.controller.event.Event;
 import org.systole.core.controller.event.Knowledge;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.state.Demand;
+import org.systole.core.state.NodeRecord;
 import org.systole.support.Booleans;
 
 /**
@@ -35,6 +37,9 @@ public final class PowerReadings {
         private final Set<String> offAt = new TreeSet<>();
         private List<List<String>> levels = List.of();
 
+        /** Whether the worker has a device that counts, but this node is not the one to read it. */
+        private boolean outOfReach;
+
         /** What the levels were resolved from. */
         private List<Object> resolvedFrom = List.of();
 
@@ -54,9 +59,14 @@ public final class PowerReadings {
             return isOff() && !attempted;
         }
 
-        /** Whether some level has been read, or there is none that could be. */
+        /** Whether some level has been read, or the worker has none that any node could read. */
         boolean isConclusive() {
-            return isAnswered() && (levels.isEmpty() || levels.stream().anyMatch(readAt::containsAll));
+            return isAnswered()
+                    && (levels.isEmpty() ? !outOfReach : levels.stream().anyMatch(readAt::containsAll));
+        }
+
+        boolean isOutOfReach() {
+            return outOfReach;
         }
 
         /** Whether it has been requested, and all calls have ended, if only with a failure. */
@@ -84,15 +94,18 @@ public final class PowerReadings {
         if (readings.isEmpty()) {
             return;
         }
+        List<NodeRecord> readers = readers();
         List<Object> inputs = List.of(
                 known.fencingDevices(),
                 known.state.fencing().reports(),
-                known.me().agents());
+                readers.stream()
+                        .map(node -> List.of(node.node(), node.agents()))
+                        .toList());
         SortedMap<String, SortedMap<NodeId, Reading>> wanted = new TreeMap<>();
         readings.forEach((worker, reading) -> {
             if (!inputs.equals(reading.resolvedFrom)) {
                 reading.resolvedFrom = inputs;
-                reading.levels = readableLevels(worker, reading.counts);
+                resolve(worker, reading, readers);
             }
             reading.levels.stream()
                     .flatMap(List::stream)
@@ -118,18 +131,42 @@ public final class PowerReadings {
         return schedules.getOrDefault(device, AT_ONCE);
     }
 
-    private List<List<String>> readableLevels(NodeId worker, Predicate<Device> counts) {
-        return known.fencingMethods().levels(worker).levels().stream()
-                .map(level -> level.devices().stream().filter(counts).toList())
-                .filter(devices -> !devices.isEmpty() && devices.stream().allMatch(this::isReadable))
+    /** The coordinator, and then the other members that vote. The first that can operate a worker's devices reads. */
+    private List<NodeRecord> readers() {
+        Stream<NodeId> voters = known.state.nodes().keySet().stream()
+                .filter(node ->
+                        !known.state.isWorker(node) && known.view.members().containsKey(node));
+        return Stream.concat(known.state.coordinator().stream(), voters)
+                .distinct()
+                .map(known.state::node)
+                .toList();
+    }
+
+    private void resolve(NodeId worker, Reading reading, List<NodeRecord> readers) {
+        List<List<Device>> levels = known.fencingMethods().levels(worker).levels().stream()
+                .map(level -> level.devices().stream().filter(reading.counts).toList())
+                .filter(devices -> !devices.isEmpty() && devices.stream().allMatch(PowerReadings::isReliable))
+                .toList();
+        reading.levels = readers.stream()
+                .filter(node -> !operable(levels, node).isEmpty())
+                .findFirst()
+                .filter(node -> node.node().equals(known.self()))
+                .map(node -> operable(levels, node))
+                .orElse(List.of());
+        reading.outOfReach = reading.levels.isEmpty() && !levels.isEmpty();
+    }
+
+    private static List<List<String>> operable(List<List<Device>> levels, NodeRecord node) {
+        return levels.stream()
+                .filter(devices -> devices.stream().allMatch(device -> device.canBeOperatedBy(node)))
                 .map(devices -> devices.stream().map(Device::id).toList())
                 .toList();
     }
 
     /** With {@code missing_as_off}, an agent reports a machine that it cannot find as off. */
-    private boolean isReadable(Device device) {
+    private static boolean isReliable(Device device) {
         String missingAsOff = device.parameters().getOrDefault("missing_as_off", "");
-        return device.canBeOperatedBy(known.me()) && !Booleans.parse(missingAsOff, !missingAsOff.isEmpty());
+        return !Booleans.parse(missingAsOff, !missingAsOff.isEmpty());
     }
 
     private boolean wasAttempted(NodeId worker) {

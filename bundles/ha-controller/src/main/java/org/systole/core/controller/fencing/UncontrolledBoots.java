@@ -2,6 +2,7 @@ package org.systole.core.controller.fencing;
 
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -44,7 +45,10 @@ public final class UncontrolledBoots {
     /** A boot that has entered the view, and has not joined. */
     private final class Candidate {
         final String boot;
-        final long sinceIndex;
+
+        /** The log index at which this node first saw it as the coordinator. Another voter's log may lag. */
+        OptionalLong sinceIndex = OptionalLong.empty();
+
         Reading reading = new Reading(UncontrolledBoots.this::isPowerSwitch);
         long readFrom = known.nowMillis;
         boolean wasOff;
@@ -55,10 +59,8 @@ public final class UncontrolledBoots {
         boolean uncontrolled;
         boolean recorded;
 
-        Candidate(NodeId node, String boot) {
+        Candidate(String boot) {
             this.boot = boot;
-            this.sinceIndex = firstSeen(node, boot);
-            this.needsReading = isLeftOff(node);
         }
     }
 
@@ -67,13 +69,13 @@ public final class UncontrolledBoots {
         this.power = power;
     }
 
-    /** Follows the view, and requests the readings that are due. Only the coordinator's log is current enough. */
+    /** Follows the view, and requests the readings that are due. Runs on every voter that has quorum. */
     public void decide() {
         appearances.keySet().removeIf(node -> !known.state.isWorker(node));
         candidates.entrySet().removeIf(candidate -> isObsolete(candidate.getKey(), candidate.getValue()));
         known.view.members().forEach((node, incarnation) -> {
             if (isNewBoot(node, incarnation.boot())) {
-                candidates.computeIfAbsent(node, _ -> new Candidate(node, incarnation.boot()));
+                candidates.computeIfAbsent(node, _ -> new Candidate(incarnation.boot()));
             }
         });
         SortedMap<NodeId, Reading> due = new TreeMap<>();
@@ -119,14 +121,20 @@ public final class UncontrolledBoots {
     }
 
     private void judge(NodeId node, Candidate candidate) {
+        if (known.coordinating() && candidate.sinceIndex.isEmpty()) {
+            candidate.sinceIndex = OptionalLong.of(firstSeen(node, candidate.boot));
+            candidate.needsReading |= isLeftOff(node);
+            candidate.readFrom = Math.max(candidate.readFrom, known.nowMillis);
+        }
         if (candidate.reading.isOff() && !candidate.wasOff) {
             candidate.wasOff = true;
             candidate.needsReading = true;
             candidate.reading = new Reading(this::isPowerSwitch);
             candidate.readFrom = known.nowMillis + REPEAT_MILLIS;
         }
-        candidate.uncontrolled =
-                candidate.uncontrolled || candidate.reading.isOff() || wasSwitchedOff(node, candidate.sinceIndex);
+        candidate.uncontrolled = candidate.uncontrolled
+                || candidate.reading.isOff()
+                || candidate.sinceIndex.stream().anyMatch(index -> wasSwitchedOff(node, index));
     }
 
     /** Whether the cluster has switched the worker off, and not on again. */
@@ -148,12 +156,16 @@ public final class UncontrolledBoots {
                         .filter(attempt -> attempt.cuts() && attempt.outcome() == Fencing.Outcome.CONFIRMED)
                         .flatMap(attempt -> attempt.devices().stream())
                         .flatMap(id -> known.fencingDevices().device(id).stream())
-                        .anyMatch(this::isPowerSwitch);
+                        .anyMatch(device ->
+                                isPowerSwitch(device) && known.fencingMethods().cutsPower(device));
     }
 
-    /** A boot that has not joined does not watch its SBD slot yet, and a dummy switches nothing. */
+    /**
+     * A boot that has not joined does not watch its SBD slot yet, and a dummy switches nothing. A device counts even
+     * while no node has published its driver.
+     */
     private boolean isPowerSwitch(FencingDevices.Device device) {
-        return known.fencingMethods().cutsPower(device)
+        return device.cutsPower(known.fencingMethods().traits(device))
                 && !FencingDevices.isSbd(device.type())
                 && !device.type().equals("fence_dummy");
     }
@@ -175,6 +187,10 @@ public final class UncontrolledBoots {
     }
 
     private boolean mustAwait(NodeId node, Candidate candidate) {
+        if (candidate.reading.isOutOfReach()) {
+            // This node may still publish the driver, or another voter may record a refusal.
+            return known.nowMillis < candidate.readFrom + READING_MILLIS;
+        }
         boolean failing = candidate.reading.isAnswered()
                 || known.state.fencing().reports().all().stream()
                         .filter(report -> !report.ok() && report.node().equals(known.self()))
@@ -189,6 +205,7 @@ public final class UncontrolledBoots {
                 .filter(entry -> known.view.members().containsKey(entry.getKey()))
                 .filter(entry -> !entry.getValue().uncontrolled
                         && entry.getValue().reading.isAnswered()
+                        && !entry.getValue().reading.isOutOfReach()
                         && entry.getValue().needsReading
                         && refuses(entry.getKey()))
                 .map(entry -> entry.getKey() + " was switched off, and joins only when its fence device reports it as"
