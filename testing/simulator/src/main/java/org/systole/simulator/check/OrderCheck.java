@@ -6,8 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.ClusterState;
@@ -36,6 +39,9 @@ public final class OrderCheck implements Check {
 
     /** The committed state before the latest intent for each primitive and node. */
     private final Map<List<String>, ClusterState> decidedIn = new HashMap<>();
+
+    /** The dependents that ran on when their prerequisite started, and may still be migrated instead of restarted. */
+    private final SortedSet<String> awaitingMigration = new TreeSet<>();
 
     public OrderCheck(Facts facts) {
         this.facts = facts;
@@ -68,6 +74,10 @@ public final class OrderCheck implements Check {
                 lost.remove(List.of(seen.resource(), seen.node().value()));
             default -> {}
         }
+        switch (seen.kind()) {
+            case DIED, STOPPED, MIGRATED -> awaitingMigration.remove(seen.resource());
+            default -> {}
+        }
         // Without quorum, a node acts only on its own resources.
         if (seen.kind() != Observation.Kind.CALLED || !facts.isMember(seen.node())) {
             return;
@@ -87,7 +97,21 @@ public final class OrderCheck implements Check {
                     (configured, resource) -> activeDependent(configured, resource, seen.node(), promotion));
         }
         if (seen.detail().equals("start") && !active) {
-            report("order/restart", seen, (configured, resource) -> staleDependent(configured, resource, seen.node()));
+            report(
+                    "order/restart",
+                    seen,
+                    (configured, resource) -> staleDependents(configured, resource, seen.node())
+                            .filter(order -> !isMigratable(order.dependent()))
+                            .findFirst()
+                            .map(order -> "leaves the dependent of the order '" + order + "' running"));
+            facts.episode()
+                    .inEveryVersion(
+                            seen.resource(),
+                            (configured, resource) -> staleDependents(configured, resource, seen.node())
+                                    .filter(order -> isMigratable(order.dependent()))
+                                    .findFirst()
+                                    .map(order -> order.dependent().id()))
+                    .ifPresent(awaitingMigration::add);
             report("capacity/start", seen, (configured, resource) -> overload(configured, resource, machine));
         }
     }
@@ -102,6 +126,9 @@ public final class OrderCheck implements Check {
     @Override
     public void settled() {
         unprobed.clear();
+        awaitingMigration.forEach(dependent -> facts.cluster.report(
+                "order/restart", dependent + " was neither restarted nor migrated after its prerequisite had started"));
+        awaitingMigration.clear();
         if (facts.isMembershipSettled()) {
             disturbed
                     .keySet()
@@ -216,7 +243,12 @@ public final class OrderCheck implements Check {
     }
 
     /** What has run on the previous instance of a prerequisite stops before the next one starts. */
-    private Optional<String> staleDependent(Configured configured, Resource resource, NodeId node) {
+    private static boolean isMigratable(Resource resource) {
+        return resource.primitives().equals(List.of(resource))
+                && resource.meta("allow-migrate", "false").equals("true");
+    }
+
+    private Stream<Dependency> staleDependents(Configured configured, Resource resource, NodeId node) {
         ClusterState decided = decidedIn.get(List.of(resource.id(), node.value()));
         return configured
                 .dependentsOf(resource)
@@ -228,9 +260,7 @@ public final class OrderCheck implements Check {
                         && !isDoubtful(order.dependent()))
                 .filter(order -> order.dependent().primitives().stream()
                         .anyMatch(dependent -> facts.places(dependent.id(), false).stream()
-                                .anyMatch(place -> decided != null && isKnownToRun(decided, dependent, place))))
-                .findFirst()
-                .map(order -> "leaves the dependent of the order '" + order + "' running");
+                                .anyMatch(place -> decided != null && isKnownToRun(decided, dependent, place))));
     }
 
     private static boolean isKnownToRun(ClusterState state, Resource primitive, NodeId node) {
