@@ -15,8 +15,8 @@ final class AddressRule implements Rule {
             "IPaddr2", List.of("ip"),
             "IPv6addr", List.of("ipv6addr"));
 
-    private static final Set<String> SHARED =
-            Set.of("ocfs2", "gfs2", "gfs", "nfs", "nfs4", "cifs", "smbfs", "glusterfs");
+    /** The types that may mount one path several times. A bind mount has the type {@code none}. */
+    private static final Set<String> SHARED = Set.of("ocfs2", "gfs2", "gfs", "none");
 
     @Override
     public void check(Document document, Report report) {
@@ -31,6 +31,7 @@ final class AddressRule implements Rule {
             if (type.startsWith("Filesystem")
                     && !SHARED.contains(parameter(document, p, "fstype").orElse(""))) {
                 parameter(document, p, "device")
+                        .filter(AddressRule::isLocal)
                         .ifPresent(d -> mounted(devices.putIfAbsent(diskName(d), p), p, d, report));
             }
         });
@@ -61,6 +62,12 @@ final class AddressRule implements Rule {
                 .replaceFirst("^(UUID=|-U\\s*|--uuid[=\\s]\\s*)", "/dev/disk/by-uuid/")
                 .replaceFirst("^PARTLABEL=", "/dev/disk/by-partlabel/")
                 .replaceFirst("^PARTUUID=", "/dev/disk/by-partuuid/");
+    }
+
+    /** Whether it is a disk or an image, and neither a server's export nor a mere name such as {@code tmpfs}. */
+    private static boolean isLocal(String device) {
+        String name = diskName(device);
+        return name.startsWith("/") && !name.startsWith("//");
     }
 
     private static String address(String text) {

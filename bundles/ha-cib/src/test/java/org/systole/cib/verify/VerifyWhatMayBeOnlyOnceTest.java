@@ -8,6 +8,8 @@ import static org.systole.cib.verify.Verified.resources;
 import static org.systole.cib.verify.Verified.verify;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.cib.verify.Finding.Severity;
 
 class VerifyWhatMayBeOnlyOnceTest {
@@ -61,6 +63,14 @@ class VerifyWhatMayBeOnlyOnceTest {
                 "b");
         assertThat(resources(agent("a", "Filesystem", "device", "/dev/x", "fstype", "ocfs2")
                         + agent("b", "Filesystem", "device", "/dev/x", "fstype", "ocfs2")))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"tmpfs,tmpfs", "nas:/home,nfs", "//nas/home,cifs", "tcp://io1/fs,pvfs2", "/srv/data,none"})
+    void isNotASourceOtherThanADisk(String device, String type) {
+        assertThat(resources(agent("a", "Filesystem", "device", device, "fstype", type)
+                        + agent("b", "Filesystem", "device", device, "fstype", type)))
                 .isEmpty();
     }
 
