@@ -19,16 +19,22 @@ final class ImpliedColocations {
 
     /** Those of an asymmetrical order bind only the instances that do not run, because such an order stops nothing. */
     static Stream<Colocation> of(Configuration configuration, boolean symmetrical) {
+        return interleavedOrders(configuration, symmetrical)
+                .filter(order -> order.firstAction().equals("start"))
+                .filter(order -> !areColocated(configuration, order.first().get(0), order.then()))
+                .map(order -> new Colocation(
+                        order.id(), order.then(), order.first().get(0), Score.INFINITY, "", "", "#uname", "false"));
+    }
+
+    /** The mandatory orders that make the start of an instance wait for one prerequisite on the same node. */
+    static Stream<Order> interleavedOrders(Configuration configuration, boolean symmetrical) {
         return configuration.orders().stream()
                 .filter(order -> order.kind() == Order.Kind.MANDATORY
                         && order.symmetrical() == symmetrical
                         && order.requireAll())
-                .filter(order -> order.firstAction().equals("start")
+                .filter(order -> order.firstAction().matches("start|promote")
                         && order.thenAction().equals("start"))
-                .filter(order -> order.first().size() == 1 && isInterleaved(configuration, order))
-                .filter(order -> !areColocated(configuration, order.first().get(0), order.then()))
-                .map(order -> new Colocation(
-                        order.id(), order.then(), order.first().get(0), Score.INFINITY, "", "", "#uname", "false"));
+                .filter(order -> order.first().size() == 1 && isInterleaved(configuration, order));
     }
 
     private static boolean isInterleaved(Configuration configuration, Order order) {

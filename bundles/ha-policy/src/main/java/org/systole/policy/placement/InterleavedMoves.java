@@ -5,7 +5,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Colocation;
+import org.systole.cib.view.Configuration;
+import org.systole.cib.view.Order;
 import org.systole.cib.view.rule.Score;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.state.Instance;
@@ -13,25 +16,46 @@ import org.systole.policy.state.Instances;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.NodeStatuses;
 import org.systole.policy.state.ResourceState;
+import org.systole.policy.state.Role;
 import org.systole.policy.state.RuntimeResource;
 
 /**
  * An asymmetrical order does not bind a running instance of an interleaved clone to its prerequisite. But a move needs
- * a start, so the instance leaves a usable node only for one on which the prerequisite runs.
+ * a start, so the instance leaves a usable node only for one on which the prerequisite is healthy,
+ * and promoted if the order asks for that.
  */
 final class InterleavedMoves {
-    private final List<Colocation> orders;
+    private final List<Order> orders;
     private final Instances instances;
     private final NodeStatuses health;
     private final Causes causes;
 
     InterleavedMoves(ClusterSnapshot snapshot, Instances instances, NodeStatuses health, Causes causes) {
         this.orders = snapshot.origin().placesInterleaved()
-                ? ImpliedColocations.of(snapshot.configuration(), false).toList()
+                ? ImpliedColocations.interleavedOrders(snapshot.configuration(), false)
+                        .filter(order -> !movesTogether(snapshot.configuration(), order))
+                        .toList()
                 : List.of();
         this.instances = instances;
         this.health = health;
         this.causes = causes;
+    }
+
+    /** A mandatory colocation brings both to the new node in one plan. */
+    private static boolean movesTogether(Configuration configuration, Order order) {
+        ResourceId first = order.first().getFirst();
+        boolean anyRole = !needsPromotion(order);
+        return configuration.colocations().stream()
+                .filter(Colocation::mandatory)
+                .anyMatch(given -> given.dependent().equals(first)
+                        ? given.primary().equals(order.then()) && (anyRole || given.dependentPromoted())
+                        : given.dependent().equals(order.then())
+                                && given.primary().equals(first)
+                                && (anyRole || given.primaryPromoted()));
+    }
+
+    private static boolean needsPromotion(Order order) {
+        return order.firstAction().equals("promote");
     }
 
     /** Bans the nodes to which the instance cannot move. */
@@ -42,15 +66,18 @@ final class InterleavedMoves {
         NodeStatus home = health.node(instance.active().getFirst().node());
         if (home.canRun() && scores[home.index()] >= 0) {
             orders.stream()
-                    .filter(order -> order.dependent().equals(instance.top()))
+                    .filter(order -> order.then().equals(instance.top()))
                     .forEach(order -> restrict(instance, home, order, scores));
         }
     }
 
-    private void restrict(Instance instance, NodeStatus home, Colocation order, int[] scores) {
-        Set<NodeId> ready = instances.unit(order.primary()).stream()
+    private void restrict(Instance instance, NodeStatus home, Order order, int[] scores) {
+        ResourceId first = order.first().getFirst();
+        String lack = needsPromotion(order) ? " is not promoted on node " : " does not run on node ";
+        Set<NodeId> ready = instances.unit(first).stream()
                 .flatMap(RuntimeResource::instances)
                 .flatMap(prerequisite -> prerequisite.active().stream())
+                .filter(state -> !state.failed() && (!needsPromotion(order) || state.role() == Role.PROMOTED))
                 .map(ResourceState::node)
                 .collect(Collectors.toCollection(TreeSet::new));
         for (NodeStatus node : health.nodes()) {
@@ -62,7 +89,7 @@ final class InterleavedMoves {
                         "ORDER",
                         order.id(),
                         Score.MINUS_INFINITY,
-                        order.primary() + " does not run on node " + node.id() + " (" + order.id() + ")");
+                        first + lack + node.id() + " (" + order.id() + ")");
             }
         }
     }
