@@ -6,6 +6,6 @@ configure constraint location r0 prefers node3=100 node1=50
 idle: crash node3 r0 1
 idle: root@node2$ systole maintenance on node3
 idle: root@node2$ systole maintenance on r0
-idle: fail node3 r0 monitor 9
+idle: fail node3 r0 probe 9
 then: root@node2$ systole maintenance off r0
 idle: root@node2$ systole standby node1

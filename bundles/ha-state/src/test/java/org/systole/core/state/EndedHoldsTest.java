@@ -10,6 +10,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.core.model.Incarnation;
 import org.systole.core.state.operation.IntentId;
 import org.systole.core.state.operation.Known;
+import org.systole.core.state.operation.OperationRecord;
 import org.systole.core.state.operation.OperationRecord.Ended;
 
 class EndedHoldsTest {
@@ -82,6 +83,21 @@ class EndedHoldsTest {
         assertThat(cluster.known("web", "n2")).isEqualTo(Known.STOPPED);
         assertThat(cluster.node("n2").resources().get(web).history())
                 .isEqualTo(before.resources().get(web).history());
+    }
+
+    @Test
+    void aFailedProbeDoesNotReplaceALastingFailure() {
+        cluster.intent("stop", "web", "n2").result("web", "n2", 1);
+        cluster.intent("stop", "web", "n2").result("web", "n2", 0);
+        maintenance("n1", true);
+        maintenance("n1", false);
+
+        cluster.intent("monitor", "web", "n2").result("web", "n2", 1);
+
+        assertThat(cluster.node("n2").resources().get(new ResourceId("web")).history())
+                .extractingByKeys("web_last_failure_0", "web_last_0")
+                .extracting(OperationRecord::operation)
+                .containsExactly("stop", "monitor");
     }
 
     @Test

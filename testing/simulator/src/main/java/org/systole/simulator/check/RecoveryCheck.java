@@ -1,15 +1,20 @@
 package org.systole.simulator.check;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.systole.api.model.NodeId;
 import org.systole.simulator.cluster.AgentCall;
 import org.systole.simulator.cluster.Observation;
 import org.systole.simulator.cluster.Shell;
 import org.systole.simulator.story.Step;
 
-/** A recovery does not wait for probes on other nodes, and a failed stop is not repeated. */
+/**
+ * A recovery does not wait for probes on other nodes, a failed stop is not repeated, and a hold does not end
+ * {@code on-fail=stop}.
+ */
 public final class RecoveryCheck implements Check {
     private static final long IDLE_MILLIS = 900;
     private static final long REACTION_MILLIS = 200;
@@ -22,6 +27,9 @@ public final class RecoveryCheck implements Check {
     /** When the configuration or a node last changed, either of which can delay a recovery. */
     private long lastChange;
 
+    /** The primitives that {@code on-fail=stop} kept down before the present holds and agent faults. */
+    private final Set<String> keptDown = new HashSet<>();
+
     public RecoveryCheck(Facts facts) {
         this.facts = facts;
         facts.cluster.log.listen((before, entry, after) -> {
@@ -29,6 +37,13 @@ public final class RecoveryCheck implements Check {
                 lastChange = facts.cluster.agenda.now();
             }
         });
+    }
+
+    @Override
+    public void beforeStep(Step step) {
+        if (!step.startsWith("wait|fail|systole maintenance|systole resource (un)?manage")) {
+            keptDown.clear();
+        }
     }
 
     @Override
@@ -51,10 +66,14 @@ public final class RecoveryCheck implements Check {
             requireFirstAttempt(seen);
             cause(seen).ifPresent(failure -> requirePromptRecovery(failure, seen));
         }
+        if (seen.is(Observation.Kind.CALLED, "start") && keptDown.contains(seen.resource())) {
+            facts.cluster.report("lasting-failure-ended", seen + " without a cleanup");
+        }
         if (seen.is(Observation.Kind.FAILED, "monitor")) {
             failures.add(seen);
         } else if (seen.resource().isEmpty()) {
             failures.clear();
+            keptDown.clear();
         }
     }
 
@@ -148,5 +167,20 @@ public final class RecoveryCheck implements Check {
     @Override
     public void settled() {
         failures.clear();
+        if (facts.isMembershipSettled()
+                && !facts.configured().is("maintenance-mode")
+                && facts.configured().primitives().stream().noneMatch(facts::mayBeUnmanaged)
+                && facts.cluster.nodes().stream().noneMatch(node -> facts.isSet(node, "maintenance"))) {
+            facts.configured().primitives().stream()
+                    .filter(primitive -> primitive.meta("failure-timeout", "").isEmpty()
+                            && facts.places(primitive.id(), false).isEmpty()
+                            && facts.episode()
+                                    .seen(Observation.Kind.FAILED)
+                                    .anyMatch(seen -> facts.failures
+                                            .answeredWith(primitive, "stop")
+                                            .anyMatch(seen::equals)))
+                    .map(Resource::id)
+                    .forEach(keptDown::add);
+        }
     }
 }

@@ -182,7 +182,7 @@ public class History {
             // what failed while it ran is not mended by a demotion, the first part of its restart, nor by a stop:
             // the answer may be one that lasts until somebody cleans it up (on-fail stop, standby)
             boolean ends = Set.of("demote", "stop").contains(intent.operation());
-            after = after.withoutRecurringBut(ends ? failureId(result) : "");
+            after = after.withoutRecurringBut(ends || keepsFailure(record, result, line) ? failureId(result) : "");
         }
         if (!failed && (intent.operation().equals("start") || intent.operation().equals("stop"))) {
             after = after.withoutPassing(intent.resource());
@@ -263,7 +263,13 @@ public class History {
 
     private ResourceRecord withFailure(ResourceRecord record, Entry.Result result, OperationRecord failure) {
         node = node.withFailures(node.failures().with(result.resource(), failure));
-        return record.withLine(failureId(result), failure);
+        return keepsFailure(record, result, failure) ? record : record.withLine(failureId(result), failure);
+    }
+
+    private boolean keepsFailure(ResourceRecord record, Entry.Result result, OperationRecord later) {
+        return isFailure(later)
+                && LastingFailures.outlasts(
+                        state, result.resource(), record.history().get(failureId(result)), later);
     }
 
     private OperationRecord line(Entry.Result result, Intent intent, Ended ended, int rc) {

@@ -8,9 +8,11 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.view.resource.OnFail;
 import org.systole.cib.view.resource.Primitive;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.operation.Intent;
 import org.systole.core.state.operation.Known;
+import org.systole.core.state.operation.OperationRecord;
 import org.systole.core.state.operation.ResourceRecord;
 
 /**
@@ -31,11 +33,29 @@ public final class LastingFailures {
         String prefix = "fail-count-" + resource + "#";
         Stream<String> counted = node.attributes().subMap(prefix, prefix + Character.MAX_VALUE).keySet().stream()
                 .map(name -> name.substring(prefix.length()));
-        Stream<String> recorded = record.history().values().stream()
-                .filter(History::isFailure)
-                .map(line -> line.operation() + "_" + line.intervalMillis());
+        Stream<String> recorded =
+                record.history().values().stream().filter(History::isFailure).map(LastingFailures::key);
         return Stream.concat(counted, recorded)
                 .anyMatch(key -> isLasting(state.facts().primitive(resource), key));
+    }
+
+    /**
+     * Whether the history must keep an earlier failure in place of a new one, which has a line of its own too. A
+     * start shows that the earlier one had expired.
+     *
+     * @param earlier null if there is none
+     */
+    static boolean outlasts(ClusterState state, ResourceId resource, OperationRecord earlier, OperationRecord later) {
+        Optional<Primitive> primitive = state.facts().primitive(resource);
+        return state.level() >= LogLevel.PROBES_AFTER_HOLDS
+                && earlier != null
+                && !Set.of("start", "migrate_from").contains(later.operation())
+                && isLasting(primitive, key(earlier))
+                && !isLasting(primitive, key(later));
+    }
+
+    private static String key(OperationRecord line) {
+        return line.operation() + "_" + line.intervalMillis();
     }
 
     private static boolean isLasting(Optional<Primitive> primitive, String operationKey) {
