@@ -1,6 +1,8 @@
 package org.systole.simulator.check;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,6 +24,9 @@ public final class DisturbanceCheck implements Check {
 
     /** The primitives whose restart was still due when the episode began. */
     private List<String> outdated = List.of();
+
+    /** The agent of each primitive when it was last managed. */
+    private final Map<String, String> managedAgents = new HashMap<>();
 
     public DisturbanceCheck(ObservedFacts facts) {
         this.facts = facts;
@@ -63,6 +68,9 @@ public final class DisturbanceCheck implements Check {
             requireNoLoss(episode.steps.getFirst().words().get(2));
         }
         hadFailures = !facts.failures.isEmpty();
+        facts.configured().primitives().stream()
+                .filter(primitive -> !facts.isHeld(primitive))
+                .forEach(primitive -> managedAgents.put(primitive.id(), primitive.agent()));
         outdated = facts.configured().primitives().stream()
                 .filter(facts::isHeld)
                 .filter(primitive ->
@@ -117,6 +125,9 @@ public final class DisturbanceCheck implements Check {
     }
 
     private boolean isOutdated(Resource primitive) {
+        if (!managedAgents.getOrDefault(primitive.id(), primitive.agent()).equals(primitive.agent())) {
+            return true;
+        }
         return facts.places(primitive.id(), false).stream()
                 .anyMatch(node -> !facts.world
                         .machine(node)
