@@ -144,6 +144,13 @@ public sealed interface Action {
         /** Begins the task that stands for the fencing of a guest, by the stop of the resource that contains it. */
         public static final String FENCE = "stonith-";
 
+        /** Begins the name of the step after which a node has room for what starts there. */
+        public static final String CAPACITY_FREED = "load_stopped_";
+
+        public boolean freesCapacity() {
+            return task.isEmpty() && resource.value().startsWith(CAPACITY_FREED);
+        }
+
         /** Whether it stands for the fencing of a guest. */
         public boolean fences() {
             return task.startsWith(FENCE);

@@ -99,7 +99,7 @@ final class NodeSteps {
                 }
             }
         });
-        ResourceId name = new ResourceId("load_stopped_" + node.id());
+        ResourceId name = new ResourceId(Action.Pseudo.CAPACITY_FREED + node.id());
         int freed = draft.add(new Action.Pseudo("", name, ""));
         leave.forEach(s -> draft.orderMandatory(s, freed));
         come.forEach(s -> draft.orderOptional(freed, s));

@@ -368,16 +368,21 @@ public final class Planning {
     /**
      * The scheduler orders every start after every fencing. A member whose fencing the circuit breaker postpones still
      * reports what it runs, so a start waits only through the stops that the fencing implies. A {@link RestartInPlace}
-     * does not wait either.
+     * does not wait either. Nor does a start wait for the capacity of a resource whose agent cannot answer its probe.
      */
     public static Plan withoutNeedlessWaits(ClusterState state, Plan plan, Predicate<NodeId> isHeld) {
         SortedMap<Integer, NodeId> fencings = new TreeMap<>();
+        SortedSet<Integer> inconclusive = new TreeSet<>();
         for (Plan.Step step : plan.steps()) {
             if (step.action() instanceof Action.Fence fence && !fence.how().equals(Action.Fence.ON)) {
                 fencings.put(step.id(), fence.node());
+            } else if (step.action() instanceof Action.ResourceAction probe
+                    && probe.operation() == Action.Operation.PROBE
+                    && state.node(probe.node()).capabilities().isInconclusive(probe.resource())) {
+                inconclusive.add(step.id());
             }
         }
-        if (fencings.isEmpty()) {
+        if (fencings.isEmpty() && inconclusive.isEmpty()) {
             return plan;
         }
         List<NodeId> held = fencings.values().stream().filter(isHeld).toList();
@@ -385,6 +390,9 @@ public final class Planning {
         for (Plan.Step step : plan.steps()) {
             SortedSet<Integer> after = new TreeSet<>(step.after());
             after.removeIf(id -> fencings.containsKey(id) && isNeedless(state, step, fencings.get(id), held));
+            if (step.action() instanceof Action.Pseudo pseudo && pseudo.freesCapacity()) {
+                after.removeAll(inconclusive);
+            }
             steps.add(new Plan.Step(step.id(), step.action(), after, step.inFlight(), step.blocked(), step.reason()));
         }
         return new Plan(steps, plan.placement(), plan.reasons(), plan.warnings(), plan.unstartable());
