@@ -177,6 +177,7 @@ public final class EvidenceCheck implements Check {
                 && cluster.machines().stream().noneMatch(EvidenceCheck::isDamaged)
                 && !cluster.devices.hasFault()
                 && cluster.nodes().stream().noneMatch(cluster.devices::cannotUnfence)
+                && cluster.nodes().stream().noneMatch(cluster.devices::refusesLogin)
                 && cluster.provisioning.copies.isEmpty();
         return facts.members().stream()
                 .filter(_ -> sound)

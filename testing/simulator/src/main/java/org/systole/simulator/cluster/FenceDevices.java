@@ -210,11 +210,17 @@ public final class FenceDevices {
         if (down || isDeadByDesign(unit) || faults.get(unit) == Fault.UNREACHABLE || faults.get(unit) == Fault.HANGS) {
             return Optional.of(unit + " does not respond");
         }
-        boolean guarded = Stream.of("login", "password")
-                .anyMatch(name -> device.parameters().containsKey(name));
-        return Optional.of("the login was refused")
-                .filter(any -> guarded
-                        && !device.parameters().getOrDefault("password", "").startsWith("right-"));
+        return Optional.of("the login was refused").filter(_ -> hasWrongPassword(device));
+    }
+
+    private static boolean hasWrongPassword(Device device) {
+        return Stream.of("login", "password").anyMatch(device.parameters()::containsKey)
+                && !device.parameters().getOrDefault("password", "").startsWith("right-");
+    }
+
+    /** Whether some device lacks the password that it needs on this node. */
+    public boolean refusesLogin(NodeId node) {
+        return FencingDevices.on(node, cluster.log.committed()).all().stream().anyMatch(FenceDevices::hasWrongPassword);
     }
 
     public boolean isDeadByDesign(String unit) {
