@@ -43,7 +43,8 @@ public enum Unusual {
                                 .filter(known ->
                                         !known.fencing() && known.parameters().containsValue(KeptSecrets.REFERENCE))
                                 .isPresent();
-            case UNCONFIRMED -> record.awaitsProbeDespiteHistory();
+            case UNCONFIRMED ->
+                record.known() == Known.UNKNOWN && !record.history().isEmpty();
             case STARTING -> record.isStarting();
             case CLAIMING -> record.claim().isPresent() && !record.certainlyInactive();
             case UNCONFIGURED -> facts.of(id).isEmpty();

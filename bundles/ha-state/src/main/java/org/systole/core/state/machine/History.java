@@ -110,7 +110,7 @@ public class History {
                 && !record.isFenceDevice();
     }
 
-    /** A record that has kept its history counts as stopped in the same cases as one without; see {@link EndedHolds}. */
+    /** After a hold, a record with a history counts as stopped in the same cases as one without. */
     private boolean isExcusedProbe(Entry.Result result, ResourceRecord record) {
         Intent intent = record.pending().orElseThrow().intent();
         if (!intent.isProbe() || !record.awaitsProbeDespiteHistory()) {

@@ -120,9 +120,16 @@ public record ResourceRecord(
         return known == Known.STOPPED && history.isEmpty() && lockedSince == 0;
     }
 
-    /** Whether it was stopped when a hold ended, and has kept its history for the probe that is due. */
+    /**
+     * Whether it was stopped when a hold ended, and has kept its history for the probe that is due. A doubted record,
+     * which may be active, has no line of a stop or a probe.
+     */
     public boolean awaitsProbeDespiteHistory() {
-        return known == Known.UNKNOWN && !history.isEmpty();
+        return known == Known.UNKNOWN
+                && history.values().stream()
+                        .filter(line -> line.intervalMillis() == 0)
+                        .map(OperationRecord::operation)
+                        .anyMatch(operation -> operation.equals("stop") || operation.equals("monitor"));
     }
 
     /** Whether nothing says that it may be active, so that a missing agent means that it is not. */
