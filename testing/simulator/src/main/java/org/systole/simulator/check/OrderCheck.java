@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
@@ -41,7 +40,7 @@ public final class OrderCheck implements Check {
     private final Map<List<String>, ClusterState> decidedIn = new HashMap<>();
 
     /** The dependents that ran on when their prerequisite started, and may still be migrated instead of restarted. */
-    private final SortedSet<String> awaitingMigration = new TreeSet<>();
+    private final Set<String> awaitingMigration = new TreeSet<>();
 
     public OrderCheck(Facts facts) {
         this.facts = facts;

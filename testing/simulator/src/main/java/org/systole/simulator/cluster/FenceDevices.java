@@ -214,7 +214,8 @@ public final class FenceDevices {
     }
 
     private static boolean hasWrongPassword(Device device) {
-        return Stream.of("login", "password").anyMatch(device.parameters()::containsKey)
+        return Stream.of("login", "password")
+                        .anyMatch(name -> device.parameters().containsKey(name))
                 && !device.parameters().getOrDefault("password", "").startsWith("right-");
     }
 
