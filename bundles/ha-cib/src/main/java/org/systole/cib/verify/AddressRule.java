@@ -28,10 +28,10 @@ final class AddressRule implements Rule {
                     .flatMap(n -> parameter(document, p, n).stream())
                     .map(AddressRule::address)
                     .forEach(a -> address(document, addresses.putIfAbsent(a, p), p, a, report));
-            if (type.startsWith("Filesystem")
-                    && !SHARED.contains(parameter(document, p, "fstype").orElse(""))) {
+            String fstype = parameter(document, p, "fstype").orElse("");
+            if (type.startsWith("Filesystem") && !SHARED.contains(fstype)) {
                 parameter(document, p, "device")
-                        .filter(AddressRule::isLocal)
+                        .filter(d -> fstype.equals("zfs") || isLocal(d))
                         .ifPresent(d -> mounted(devices.putIfAbsent(diskName(d), p), p, d, report));
             }
         });

@@ -75,6 +75,17 @@ class VerifyWhatMayBeOnlyOnceTest {
     }
 
     @Test
+    void isAZfsDataset() {
+        only(
+                resources(agent("a", "Filesystem", "device", "pool/data", "fstype", "zfs")
+                        + agent("b", "Filesystem", "device", "pool/data", "fstype", "zfs")),
+                Severity.WARNING,
+                "duplicate-device",
+                "b",
+                "pool/data");
+    }
+
+    @Test
     void isANode() {
         only(
                 verify("", "<node id='1' uname='alpha'/><node id='2' uname='alpha'/>", dummy("a"), ""),
