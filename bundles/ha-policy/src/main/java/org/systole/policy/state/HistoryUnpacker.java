@@ -36,9 +36,6 @@ final class HistoryUnpacker {
     private static final int FATAL_ERROR = 6;
     private static final int AGENT_MISSING = 7;
 
-    /** The responses that a later failure cannot weaken, from the mildest to the strictest. */
-    private static final List<OnFail> LASTING = List.of(OnFail.STOP, OnFail.STANDBY, OnFail.BLOCK, OnFail.FENCE);
-
     private final Optional<Primitive> primitive;
     private final Instant now;
     private final boolean failuresExpired;
@@ -403,12 +400,12 @@ final class HistoryUnpacker {
     private boolean outlasts(HistoryEntry later, OnFail wish) {
         boolean recoverable =
                 answer == OnFail.BLOCK && wish == OnFail.BLOCK && later.recurring() && !failure.recurring();
-        return recoverable || LASTING.indexOf(answer) > LASTING.indexOf(wish);
+        return recoverable || answer.outlasts(wish);
     }
 
     /** An old failure keeps the resource away from nowhere; what it left behind is to be stopped and started anew. */
     private void leftover(HistoryEntry entry) {
-        if (answer != null && LASTING.contains(answer)) {
+        if (answer != null && answer.isLasting()) {
             role = leftBehind(entry);
             return; // an earlier failure, such as that of a stop, has not expired
         }

@@ -1,5 +1,6 @@
 package org.systole.cib.view.resource;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -13,6 +14,19 @@ public enum OnFail {
     RESTART_CONTAINER,
     FENCE,
     STANDBY;
+
+    /** The responses that last until a cleanup, from the mildest to the strictest. */
+    private static final List<OnFail> LASTING = List.of(STOP, STANDBY, BLOCK, FENCE);
+
+    /** Whether the response lasts until a cleanup. */
+    public boolean isLasting() {
+        return LASTING.contains(this);
+    }
+
+    /** Whether the response is lasting, and stricter than that to a later failure, which must not replace it. */
+    public boolean outlasts(OnFail later) {
+        return LASTING.indexOf(this) > LASTING.indexOf(later);
+    }
 
     /** The word in the configuration; empty for a word that is none. */
     static Optional<OnFail> of(String word) {

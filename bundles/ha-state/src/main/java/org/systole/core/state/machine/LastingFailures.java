@@ -20,7 +20,6 @@ import org.systole.core.state.operation.ResourceRecord;
  * {@code on-fail} keeps the resource down. A probe cannot replace them, because it may miss what a stop has left.
  */
 public final class LastingFailures {
-    private static final Set<OnFail> LASTING = Set.of(OnFail.STOP, OnFail.BLOCK, OnFail.STANDBY, OnFail.FENCE);
 
     private LastingFailures() {}
 
@@ -36,7 +35,8 @@ public final class LastingFailures {
         Stream<String> recorded =
                 record.history().values().stream().filter(History::isFailure).map(LastingFailures::key);
         return Stream.concat(counted, recorded)
-                .anyMatch(key -> isLasting(state.facts().primitive(resource), key));
+                .anyMatch(
+                        key -> response(state.facts().primitive(resource), key).isLasting());
     }
 
     /**
@@ -50,26 +50,27 @@ public final class LastingFailures {
         return state.level() >= LogLevel.PROBES_AFTER_HOLDS
                 && earlier != null
                 && !Set.of("start", "migrate_from").contains(later.operation())
-                && isLasting(primitive, key(earlier))
-                && !isLasting(primitive, key(later));
+                && response(primitive, key(earlier)).outlasts(response(primitive, key(later)));
     }
 
     private static String key(OperationRecord line) {
         return line.operation() + "_" + line.intervalMillis();
     }
 
-    private static boolean isLasting(Optional<Primitive> primitive, String operationKey) {
+    /** A failed stop is the strictest, because the resource may still run, whatever its {@code on-fail} says. */
+    private static OnFail response(Optional<Primitive> primitive, String operationKey) {
         int split = operationKey.lastIndexOf('_');
         if (split < 0 || !operationKey.substring(split + 1).matches("[0-9]{1,18}")) {
-            return false;
+            return OnFail.RESTART;
         }
         String operation = operationKey.substring(0, split);
         Duration interval = Duration.ofMillis(Long.parseLong(operationKey.substring(split + 1)));
         return operation.equals("stop")
-                || primitive
-                        .filter(configured -> LASTING.contains(
-                                configured.operation(operation, interval).onFail()))
-                        .isPresent();
+                ? OnFail.FENCE
+                : primitive
+                        .map(configured ->
+                                configured.operation(operation, interval).onFail())
+                        .orElse(OnFail.RESTART);
     }
 
     /** The record after its node has begun a new incarnation. An operation that was cut off may have had any effect. */
