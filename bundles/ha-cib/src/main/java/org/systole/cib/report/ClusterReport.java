@@ -267,6 +267,8 @@ public record ClusterReport(
         /** Rare properties of an instance. */
         public enum Flag {
             MAINTENANCE,
+            /** A lost ticket with {@code loss-policy=freeze} keeps it as it is. */
+            FROZEN,
             /** {@code target-role} keeps it from being promoted. */
             KEPT_UNPROMOTED,
             /** An operation with {@code on-fail=ignore} has failed. */
@@ -283,6 +285,11 @@ public record ClusterReport(
         @Override
         public boolean maintenance() {
             return flags.contains(Flag.MAINTENANCE);
+        }
+
+        /** Whether a lost ticket keeps it as it is. Like Pacemaker's, the status still calls it managed. */
+        public boolean isFrozen() {
+            return flags.contains(Flag.FROZEN);
         }
 
         @Override

@@ -163,11 +163,18 @@ final class ReportProblems {
         String primitive = instance.primitive();
         boolean migrates =
                 instance.places().stream().anyMatch(place -> place.role().equals("Migrating"));
-        boolean interrupted = migrates && !instance.managed();
+        boolean frozen = instance.isFrozen();
+        boolean interrupted = migrates && (frozen || !instance.managed());
         if (interrupted) {
             found.add(ProblemCode.RESOURCE_CHANGING
-                    .of(primitive, "the live migration of " + id + " cannot finish while it is unmanaged")
-                    .withRemedy("End the maintenance, or run: systole resource manage " + primitive));
+                    .of(
+                            primitive,
+                            "the live migration of " + id + " cannot finish while it is "
+                                    + (frozen ? "frozen by a lost ticket" : "unmanaged"))
+                    .withRemedy(
+                            frozen
+                                    ? "Grant the ticket. To see which, run: systole why " + primitive
+                                    : "End the maintenance, or run: systole resource manage " + primitive));
         }
         if (instance.failed()) {
             found.add(ProblemCode.RESOURCE_FAILED.of(primitive, id + " failed"));

@@ -196,6 +196,9 @@ public final class ReportedInstances {
                 || snapshot.configuration().options().maintenance()) {
             flags.add(Flag.MAINTENANCE);
         }
+        if (management.rule().equals("TICKET")) {
+            flags.add(Flag.FROZEN);
+        }
         if (instance.primitive().promotable() && instance.primitive().targetRole() == TargetRole.UNPROMOTED) {
             flags.add(Flag.KEPT_UNPROMOTED);
         }

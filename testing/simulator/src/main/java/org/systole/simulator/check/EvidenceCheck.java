@@ -192,7 +192,7 @@ public final class EvidenceCheck implements Check {
 
     /** A hold also stops a live migration between its halves, and the status must say that. */
     private boolean isHeldMigration(Problem problem) {
-        return problem.cause().endsWith("cannot finish while it is unmanaged")
+        return problem.cause().contains("cannot finish while it is")
                 && facts.configured()
                         .resource(problem.subject())
                         .filter(resource -> facts.isHeld(resource) || facts.mayBeUnmanaged(resource))
