@@ -268,7 +268,9 @@ public final class PlannedMove {
     /** What keeps the resource from the target until an operator repairs that node, with the remedy. */
     private Optional<String> whyUnfit(Plan plan) throws Refusal {
         if (places(plan).contains(node)) {
-            return Optional.empty();
+            return heldFailure()
+                    .map(failure -> describe(failure) + ", and the cluster may not recover it. For the reason, run:"
+                            + " systole why " + id);
         }
         List<String> members = members();
         List<Plan.Reason> reasons = plan.reasons().stream()
@@ -286,6 +288,18 @@ public final class PlannedMove {
                         .findFirst()
                         .map(_ -> id + " cannot run on " + node + " because of earlier failures. Fix their cause,"
                                 + " then run: systole resource cleanup " + id));
+    }
+
+    /** A plan places a failed resource that the cluster may not touch, because it may still be active. */
+    private Optional<Failure> heldFailure() throws Refusal {
+        for (Failure failure : failuresThere()) {
+            List<Instance> instances = ResourceMoves.instances(session, failure.resource());
+            if (instances.stream().noneMatch(this::hasArrived)
+                    && instances.stream().anyMatch(one -> one.blocked() || one.isFrozen() || !one.managed())) {
+                return Optional.of(failure);
+            }
+        }
+        return Optional.empty();
     }
 
     private List<String> members() throws Refusal {
@@ -353,7 +367,7 @@ public final class PlannedMove {
         boolean elsewhere = !arrives(plan);
         boolean blocked = elsewhere || pending.stall().isPresent();
         Optional<String> unfit = whyUnfit(plan);
-        if (hasFailed && blocked) {
+        if (hasFailed && (blocked || unfit.isPresent())) {
             throw cancelled(ExitCode.ERROR, describe(failedThere.orElseThrow()));
         } else if (unfit.isPresent()) { // as when the probe before a live migration finds the agent not installed
             cancel();
