@@ -109,7 +109,10 @@ public final class OrderCheck implements Check {
                             (configured, resource) -> staleDependents(configured, resource, seen.node())
                                     .filter(order -> isMigratable(order.dependent()))
                                     .findFirst()
-                                    .map(order -> order.dependent().id()))
+                                    .map(order -> order.dependent()
+                                            .primitives()
+                                            .getFirst()
+                                            .id()))
                     .ifPresent(awaitingMigration::add);
             report("capacity/start", seen, (configured, resource) -> overload(configured, resource, machine));
         }
@@ -183,18 +186,30 @@ public final class OrderCheck implements Check {
             Configured configured, Resource resource, NodeId node, boolean promotion) {
         return configured
                 .needsOf(resource)
-                .filter(order ->
-                        order.isOrder() && order.dependentPromoted() == promotion && !isDoubtful(order.primary()))
+                .filter(order -> order.isOrder() && order.dependentPromoted() == promotion)
                 // A start order concerns only the beginning of a group.
                 .filter(order -> order.kind() == Dependency.Kind.ORDER
                         || order.dependent().primitives().get(0).id().equals(resource.id()))
                 .filter(order -> order.kind() == Dependency.Kind.ORDER || !hasChanged(order.primary()))
                 .filter(order -> order.primary().primitives().stream().anyMatch(member -> {
                     List<NodeId> places = facts.places(member.id(), order.primaryPromoted());
-                    return isNeededLocally(configured, order, member) ? !places.contains(node) : places.isEmpty();
+                    boolean absent =
+                            isNeededLocally(configured, order, member) ? !places.contains(node) : places.isEmpty();
+                    return absent ? !isDoubtful(order.primary()) : isEnding(order, member, places);
                 }))
                 .findFirst()
                 .map(order -> "breaks the order '" + order + "'");
+    }
+
+    /** Whether the cluster itself is ending the required role everywhere, which no hold excuses. */
+    private boolean isEnding(Dependency order, Resource member, List<NodeId> places) {
+        return order.kind() == Dependency.Kind.ORDER
+                && places.stream()
+                        .allMatch(place -> facts.cluster.calls().stream()
+                                .anyMatch(call -> call.node().equals(place)
+                                        && call.resource().equals(member.id())
+                                        && call.action().equals(order.primaryPromoted() ? "demote" : "stop")
+                                        && call.end() > facts.cluster.now()));
     }
 
     /** As in Pacemaker, a colocation with a cloned group is met by an instance whose first member runs. */
@@ -241,12 +256,16 @@ public final class OrderCheck implements Check {
                 .map(order -> "breaks the order '" + order + "'");
     }
 
-    /** What has run on the previous instance of a prerequisite stops before the next one starts. */
+    /** Whether it is a primitive that can migrate, or a clone of one. */
     private static boolean isMigratable(Resource resource) {
-        return resource.primitives().equals(List.of(resource))
-                && resource.meta("allow-migrate", "false").equals("true");
+        return resource.descendants().noneMatch(part -> part.element().name().equals("group"))
+                && resource.primitives()
+                        .getFirst()
+                        .meta("allow-migrate", "false")
+                        .equals("true");
     }
 
+    /** What has run on the previous instance of a prerequisite stops before the next one starts. */
     private Stream<Dependency> staleDependents(Configured configured, Resource resource, NodeId node) {
         ClusterState decided = decidedIn.get(List.of(resource.id(), node.value()));
         return configured

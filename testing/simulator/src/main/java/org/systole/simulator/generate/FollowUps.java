@@ -66,6 +66,9 @@ final class FollowUps {
                             moment.dice.oneOf("systole standby " + moment.involved(), "systole maintenance on")))
                     : moment.dice.pick(ResourceEvents.redirections()).draw().apply(moment);
         }
+        if (moment.cluster.isBusy() && moment.dice.chance(0.15)) {
+            return holdWhatIsChanging(moment);
+        }
         if (MOVE.matcher(previous).matches() && moment.cluster.isBusy()) {
             return moment.dice.pick(ResourceEvents.redirections()).draw().apply(moment);
         }
@@ -73,6 +76,13 @@ final class FollowUps {
             return moment.prerequisite().or(moment::running).map(instance -> "crash " + instance + " 1");
         }
         return TAKES_A_NODE_DOWN.matcher(previous).matches() ? whileANodeIsDown(moment) : Optional.empty();
+    }
+
+    /** A hold does not take back the operation that it meets. */
+    private static Optional<String> holdWhatIsChanging(Moment moment) {
+        return moment.recentCall()
+                .map(call -> moment.change(moment.dice.oneOf(
+                        "systole maintenance on node=" + call.node(), "systole resource unmanage " + call.resource())));
     }
 
     /** What makes the cluster ask an agent that cannot tell, or that misses what a stop has left. */

@@ -81,12 +81,14 @@ final class Moment {
 
     /** Mostly a node on which an agent has just been called, such as the target of a move in progress. */
     NodeId involved() {
+        return recentCall().map(AgentCall::node).filter(any -> dice.chance(0.7)).orElseGet(this::victim);
+    }
+
+    /** A call of an agent that is in progress, or has just ended. */
+    Optional<AgentCall> recentCall() {
         return dice.any(cluster.calls().stream()
-                        .filter(call -> call.end() >= cluster.now() - RECENT_MILLIS)
-                        .map(AgentCall::node)
-                        .toList())
-                .filter(any -> dice.chance(0.7))
-                .orElseGet(this::victim);
+                .filter(call -> call.end() >= cluster.now() - RECENT_MILLIS)
+                .toList());
     }
 
     Optional<String> top() {

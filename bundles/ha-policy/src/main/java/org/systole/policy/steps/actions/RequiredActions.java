@@ -29,6 +29,8 @@ public final class RequiredActions {
             work.places.add(health.node(state.node()));
         }
         if (!work.managed()) {
+            work.startable = !isEndedBy("stop", work, snapshot);
+            work.promotable = !isEndedBy("demote", work, snapshot);
             return;
         }
         noteUnfinishedMigrations(work);
@@ -59,6 +61,15 @@ public final class RequiredActions {
         if (work.migration != null && changed(work, snapshot)) {
             work.stopReason = BlockReason.itself("resource definition change");
         }
+    }
+
+    /** A hold does not take back an operation that has begun, so nothing may rely on the role that it ends. */
+    private static boolean isEndedBy(String operation, ResourceActions work, ClusterSnapshot snapshot) {
+        return snapshot.origin().systole()
+                && work.active()
+                && work.instance.active().stream()
+                        .allMatch(state ->
+                                state.busy() && state.pending().operation().equals(operation));
     }
 
     private static void noteUnfinishedMigrations(ResourceActions work) {

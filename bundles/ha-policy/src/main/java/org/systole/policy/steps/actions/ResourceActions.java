@@ -126,7 +126,7 @@ public final class ResourceActions {
 
     public boolean willBePromoted() {
         if (!managed()) {
-            return !lost() && instance.active().stream().anyMatch(t -> t.role() == Role.PROMOTED);
+            return !lost() && promotable && instance.active().stream().anyMatch(t -> t.role() == Role.PROMOTED);
         }
         boolean was = roleAtHome() == Role.PROMOTED && !demote && !stop;
         return assignment.role() == Role.PROMOTED && willRun() && promotable && (promote || was);
