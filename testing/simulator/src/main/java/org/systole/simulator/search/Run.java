@@ -361,9 +361,11 @@ public final class Run {
                 .orElse(0);
     }
 
+    /** A node keeps probing a resource that it runs and the configuration lacks. */
     private boolean machinesRest() {
-        List<Observation> seen = facts.episode().observations;
-        return seen.isEmpty()
-                || cluster.agenda.now() - seen.get(seen.size() - 1).at() >= 10 * QUIET_MILLIS;
+        return facts.episode().observations.reversed().stream()
+                .takeWhile(seen -> cluster.agenda.now() - seen.at() < 10 * QUIET_MILLIS)
+                .allMatch(seen -> seen.is(Observation.Kind.CALLED, "probe")
+                        && facts.configured().resource(seen.resource()).isEmpty());
     }
 }

@@ -10,6 +10,7 @@ import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.operation.Known;
 import org.systole.core.state.operation.OperationRecord;
 import org.systole.core.state.operation.OperationRecord.Ended;
 import org.systole.core.state.operation.ResourceRecord;
@@ -24,7 +25,7 @@ public final class FailureReport {
 
     private FailureReport() {}
 
-    /** Empty if the resource is not active on that node. */
+    /** Empty if the resource is not active on that node, or has left it by a live migration. */
     public static Optional<Entry> of(ClusterState state, Verb.Fail verb, long at) {
         return of(state, verb, RC_ERROR, at);
     }
@@ -33,7 +34,7 @@ public final class FailureReport {
     public static Optional<Entry> of(ClusterState state, Verb.Fail verb, int rc, long at) {
         NodeRecord node = state.node(verb.node());
         ResourceRecord record = node.resources().get(verb.resource());
-        if (record == null || record.certainlyInactive() || node.incarnation().isEmpty()) {
+        if (record == null || record.certainlyInactive() || record.known() == Known.SENT || node.incarnation().isEmpty()) {
             return Optional.empty();
         }
         Duration interval = state.view()
