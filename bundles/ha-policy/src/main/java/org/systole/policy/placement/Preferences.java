@@ -267,7 +267,7 @@ final class Preferences {
      * not be touched sticks for good, and what goes with it can only come to it.
      */
     private void stick(Instance instance, int[] scores) {
-        Optional<NodeId> target = health.migrationTargets(instance)
+        Optional<NodeId> target = Stream.concat(health.migrationTargets(instance), arrival(instance).stream())
                 .filter(_ -> snapshot.origin().staysWithoutStickiness())
                 .filter(_ -> instance.active().stream()
                         .noneMatch(state ->
@@ -316,7 +316,17 @@ final class Preferences {
         }
     }
 
-    /** Any other node would cost it a restart. It can migrate again when it has arrived. */
+    /** The node on which a live migration has arrived, until the stop on its source completes it. */
+    private Optional<NodeId> arrival(Instance instance) {
+        boolean awaitsStop = instance.active().size() == 1
+                && instance.notable().stream()
+                        .anyMatch(state -> state.leftover()
+                                && !state.active()
+                                && health.node(state.node()).reachable());
+        return awaitsStop ? Optional.of(instance.active().getFirst().node()) : Optional.empty();
+    }
+
+    /** Any other node would cost it a restart. It can migrate again when this migration is complete. */
     private void completeMigration(Instance instance, NodeStatus node, int[] scores) {
         scores[node.index()] = Score.add(scores[node.index()], MIGRATION_SCORE);
         causes.add(instance, node, "STICKINESS", "", MIGRATION_SCORE, "it is being migrated to node " + node.id());
