@@ -193,22 +193,24 @@ public final class OrderCheck implements Check {
                 .filter(order -> order.kind() == Dependency.Kind.ORDER || !hasChanged(order.primary()))
                 .filter(order -> order.primary().primitives().stream().anyMatch(member -> {
                     List<NodeId> places = facts.places(member.id(), order.primaryPromoted());
-                    boolean absent =
-                            isNeededLocally(configured, order, member) ? !places.contains(node) : places.isEmpty();
-                    return absent ? !isDoubtful(order.primary()) : isEnding(order, member, places);
+                    boolean local = isNeededLocally(configured, order, member);
+                    if (local ? !places.contains(node) : places.isEmpty()) {
+                        return !isDoubtful(order.primary());
+                    }
+                    return isEnding(order, member, local ? List.of(node) : places, local ? "stop|migrate_to" : "stop");
                 }))
                 .findFirst()
                 .map(order -> "breaks the order '" + order + "'");
     }
 
-    /** Whether the cluster itself is ending the required role everywhere, which no hold excuses. */
-    private boolean isEnding(Dependency order, Resource member, List<NodeId> places) {
+    /** Whether the cluster itself is ending the required role in all these places, which no hold excuses. */
+    private boolean isEnding(Dependency order, Resource member, List<NodeId> places, String actions) {
         return order.kind() == Dependency.Kind.ORDER
                 && places.stream()
                         .allMatch(place -> facts.cluster.calls().stream()
                                 .anyMatch(call -> call.node().equals(place)
                                         && call.resource().equals(member.id())
-                                        && call.action().equals(order.primaryPromoted() ? "demote" : "stop")
+                                        && call.action().matches(order.primaryPromoted() ? "demote" : actions)
                                         && call.end() > facts.cluster.now()));
     }
 

@@ -7,7 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.systole.cib.view.resource.Primitive;
 import org.systole.policy.state.NodeStatus;
@@ -138,8 +140,12 @@ public final class OrderingUpdates {
     }
 
     private static boolean lacking(Ordering relation) {
+        return lacking(relation, _ -> true);
+    }
+
+    private static boolean lacking(Ordering relation, Predicate<ResourceActions> counts) {
         return relation.first().stream()
-                        .filter(f -> holds(f, relation.firstAct()))
+                        .filter(f -> counts.test(f) && holds(f, relation.firstAct()))
                         .count()
                 < relation.needed();
     }
@@ -150,6 +156,7 @@ public final class OrderingUpdates {
             return;
         }
         unmovable(relation, then);
+        awaitHeldMigration(relation, then);
         if (then.assumedRunning && relation.first().stream().anyMatch(first -> wouldRestart(relation, first, then))) {
             then.assumedRunning = false; // it starts whatever its probes find
             touched(then);
@@ -162,6 +169,23 @@ public final class OrderingUpdates {
                         then + " restarts with " + relation.event() + " (" + relation.object() + ")");
                 touched(then);
             }
+        }
+    }
+
+    /** A dependent that runs keeps running, but a start waits for the migration as it would without the hold. */
+    private void awaitHeldMigration(Ordering relation, ResourceActions then) {
+        if (relation.thenAct() != Act.START || (then.active() && !then.stop)) {
+            return;
+        }
+        Optional<ResourceActions> migrating =
+                relation.first().stream().filter(first -> first.inTransit).findFirst();
+        if (migrating.isEmpty() || !lacking(relation, first -> !first.inTransit)) {
+            return;
+        }
+        String why = then + " waits for the live migration of the unmanaged " + migrating.get();
+        if (then.makeStartUnrunnable(BlockReason.itself(why))) {
+            then.note("ORDER", relation.responsible(), why);
+            touched(then);
         }
     }
 

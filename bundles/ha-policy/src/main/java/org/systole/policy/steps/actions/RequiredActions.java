@@ -31,6 +31,8 @@ public final class RequiredActions {
         if (!work.managed()) {
             work.startable = !isEndedBy("stop", work, snapshot);
             work.promotable = !isEndedBy("demote", work, snapshot);
+            work.inTransit = snapshot.origin().systole()
+                    && health.migrationTargets(work.instance).findAny().isPresent();
             return;
         }
         noteUnfinishedMigrations(work);
