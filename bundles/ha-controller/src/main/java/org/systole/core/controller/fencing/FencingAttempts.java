@@ -12,6 +12,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.controller.event.FencingAges;
 import org.systole.core.controller.event.FencingMethods;
+import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.fencing.config.FencingRound;
 import org.systole.core.fencing.config.FencingTimes;
@@ -117,6 +118,20 @@ public final class FencingAttempts {
                 ? Optional.of(target + " cannot be fenced, because no other voter is running, and a node cannot confirm"
                         + " its own fencing. Start another voter, or stop it with: systole drain " + target)
                 : Optional.empty();
+    }
+
+    /** Whether only SBD or a watchdog could fence the member, and it has declared neither. */
+    public boolean needsDeclaration(NodeId target) {
+        List<Level> levels = methods.levels(target).levels();
+        if (watchdogCovers(target)) {
+            return false;
+        }
+        return levels.isEmpty()
+                ? layout.reliesOnWatchdogOf(target)
+                : state.node(target).armedMailboxes().isEmpty()
+                        && levels.stream()
+                                .allMatch(level -> level.devices().stream()
+                                        .anyMatch(device -> FencingDevices.isSbd(device.type())));
     }
 
     public String whyNoAttempt(NodeId target, Levels levels, Kind kind) {

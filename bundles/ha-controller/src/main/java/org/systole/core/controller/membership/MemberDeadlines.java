@@ -12,6 +12,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.core.controller.event.Event;
 import org.systole.core.controller.event.Knowledge;
 import org.systole.core.controller.event.WaitList;
+import org.systole.core.controller.fencing.FencingAttempts;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Wait.Kind;
 import org.systole.core.state.Capabilities;
@@ -105,9 +106,16 @@ public final class MemberDeadlines {
         return remaining <= 0 && sinceCommitMillis.get(node) >= GRACE_MILLIS;
     }
 
-    /** Without fencing, a lost member's resources would start elsewhere although it evidently still runs. */
+    /**
+     * Without fencing, a lost member's resources would start elsewhere although it evidently still runs. A lost member
+     * can no longer declare its watchdog or SBD slot, so without them it would stay unclean even after it has recovered.
+     */
     private boolean canFence(NodeRecord record) {
-        return known.state.fencingEnabled() && !known.inMaintenance() && !record.witness();
+        return known.state.fencingEnabled()
+                && !known.inMaintenance()
+                && !record.witness()
+                && !new FencingAttempts(known.fencingMethods(), known.view, known.self())
+                        .needsDeclaration(record.node());
     }
 
     private void commitBarrier(NodeId node) {

@@ -88,6 +88,25 @@ class MemberDeadlinesTest {
     }
 
     @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLateMemberThatHasNotDeclaredItsOnlyFencingStaysOnline(boolean sbd) {
+        String configuration = sbd
+                ? RESOURCES.replace("type='z'", "type='fence_sbd'")
+                : CoordinatedCluster.options("stonith-watchdog-timeout=20s")
+                        + RESOURCES.replace(CoordinatedCluster.DEVICE, "");
+        CoordinatedCluster cluster =
+                new CoordinatedCluster(configuration.formatted("20s"), List.of(NODE1, Members.SELF));
+        cluster.members.apply(new Entry.Joined(1, NODE2, Members.life(NODE2), 100));
+        cluster.members.see(Members.NODES);
+
+        assertThat(cluster.runFor(200).state().node(NODE2).online()).isTrue();
+        assertThat(cluster.problems()).anyMatch(problem -> problem.startsWith("node2 has not reported its agents"));
+
+        cluster.members.apply(new Entry.Agents(NODE2, Members.life(NODE2), Members.published("ocf:x:Y"), 300));
+        assertThat(cluster.settle().running()).containsExactly("web on node1");
+    }
+
+    @ParameterizedTest
     @CsvSource({"60s,60", "2min,120", "0,30"})
     void clusterDelaySetsTheLimitButNotBelowThirtySeconds(String delay, long seconds) {
         CoordinatedCluster cluster = cluster("cluster-delay=" + delay).behind(NODE2);
