@@ -374,7 +374,6 @@ Bundle-License: Apache-2.0
         <configuration>
           <java>
             <palantirJavaFormat><version>2.103.0</version></palantirJavaFormat>
-            <removeUnusedImports/>
           </java>
         </configuration>
         <executions>

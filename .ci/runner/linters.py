@@ -17,6 +17,13 @@ PROGRAMS = {"Error Prone": "javac", "ShellCheck": "shellcheck", "flake8": "flake
 _SUFFIXES = {".java": "java", ".sh": "shell", ".py": "python", ".js": "js", ".mjs": "js", ".cjs": "js"}
 _INTERPRETERS = {r"(ba|da)?sh": "shell", r"python[0-9.]*": "python", r"node(js)?": "js"}
 _JAVAC_PACKAGES = ("api", "code", "comp", "file", "main", "model", "parser", "processing", "tree", "util")
+# For the least processor time: few collections, and the optimizing compiler only for the hottest code.
+_JVM_OPTIONS = (
+    *("-XX:+UseSerialGC", "-XX:InitialRAMPercentage=10"),
+    *("-XX:FreqInlineSize=50", "-XX:InlineSmallCode=500", "-XX:MaxInlineLevel=6"),
+    *("-XX:Tier4InvocationThreshold=60000", "-XX:Tier4MinInvocationThreshold=10000"),
+    *("-XX:Tier4CompileThreshold=150000", "-XX:Tier4BackEdgeThreshold=400000"),
+)
 _ESLINT = ROOT / "target/eslint"
 
 
@@ -78,7 +85,7 @@ def _error_prone(root: Path, paths: list[str]) -> str:
             files[-1].write_text("\n".join(json.dumps(text, ensure_ascii=False) for text in arguments), "utf-8")
         return _findings(
             root,
-            *("java", "-XX:TieredStopAtLevel=1", "-XX:+UseParallelGC"),
+            *("java", *_JVM_OPTIONS),
             *(f"--add-opens=jdk.compiler/com.sun.tools.javac.{name}=ALL-UNNAMED" for name in _JAVAC_PACKAGES),
             *("-classpath", f"{ROOT}/target/error-prone/*", str(Path(__file__).with_name("JavacBatch.java"))),
             *map(str, files),

@@ -21,6 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.core.command.program.Commands;
@@ -30,6 +31,7 @@ import org.systole.core.command.program.Commands;
  * of several saved configurations, and compares standard output, exit code and the file that comes out. What may differ
  * stands in {@link Difference}, by rules with their reasons.
  */
+@Tag("extended")
 class SameAnswersTest {
     private static final Path FOLDER = Path.of("src/test/resources/same-answers");
     private static final int TOLD = 25;

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.systole.api.model.ResourceId;
@@ -116,6 +117,7 @@ class CausalReasonsTest {
     }
 
     @Test
+    @Tag("extended")
     void everyStopAndMoveOfTheScenariosIsExplained() throws IOException {
         Tally tally = new Tally();
         scenarios().forEach(tally::add);

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.testbed.Programs;
@@ -60,6 +61,7 @@ class DebianPackageIT {
     }
 
     @Test
+    @Tag("extended")
     void followsDebiansPolicy() {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/lintian")), "skipped: there is no lintian here");
         assertThat(Programs.run(Duration.ofMinutes(3), List.of("lintian", deb.toString()), "")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.systole.core.state.report.PairLog;
@@ -28,6 +29,7 @@ class DivergedLogsTest {
 
     /** The last voter fails before it has recorded its peer's fencing, and returns while the peer serves. */
     @Test
+    @Tag("extended")
     void anInterruptedTakeoverStartsNothingTwice() {
         PairSimulation pair = new PairSimulation(800_687, PairLog::yieldsTo);
 

@@ -20,6 +20,7 @@ import org.systole.simulator.Options.Habit;
  * for {@code -Dsimulation.losses=N} seeds from {@code -Dsimulation.first}.
  */
 @Timeout(value = 6, unit = TimeUnit.HOURS)
+@Tag("extended")
 class LogLossTest {
     private static final long FIRST = Long.getLong("simulation.first", 1);
     private static final long SEEDS = Seeds.count("simulation.losses", 7, 70);
@@ -81,13 +82,11 @@ class LogLossTest {
     }
 
     @Test
-    @Tag("extended")
     void nodesWithoutTheirOwnRecordsRunAServiceTwice() {
         assertThat(findsViolation(" S1 ")).isTrue();
     }
 
     @Test
-    @Tag("extended")
     void anUnnoticedSecondMachineInheritsTheName() {
         assertThat(findsViolation(" S19 ")).isTrue();
     }

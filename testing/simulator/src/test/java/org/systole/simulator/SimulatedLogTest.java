@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
@@ -33,6 +34,7 @@ import org.systole.core.state.codec.StateCodec;
  * give, leaders that do not know they are none any more, nodes that lag or skip to a snapshot, elections only on a
  * change.
  */
+@Tag("extended")
 class SimulatedLogTest {
     private static final int SEEDS = 60;
     private static final List<NodeId> NODES = Stream.of("node1", "node2", "node3", "node4", "node5")

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -184,6 +185,7 @@ class Pvfs2AgentTest implements ResourceAgentContract {
 
     /** As on a machine that is too busy: the server is idle because nobody has asked it yet. */
     @Test
+    @Tag("extended")
     void aCheckThatWantsAProcessorSaysNothingOfTheServer() throws Exception {
         calls().start();
         Path slow = server.dir.resolve("slow-once");
@@ -432,6 +434,7 @@ class Pvfs2AgentTest implements ResourceAgentContract {
         "fsname, ''",
         "serverconfig, /etc/pvfs2/srv.conf"
     })
+    @Tag("extended")
     void isWatchedAndStoppedWhateverAValueItDoesNotNeedIs(String name, String value) throws Exception {
         assertThat(calls().start().reason()).isEmpty();
         AgentCalls mistyped = calls().with(name, value);

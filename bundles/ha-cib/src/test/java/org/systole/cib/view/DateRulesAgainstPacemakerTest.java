@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.cib.Element;
@@ -21,6 +22,7 @@ import org.systole.cib.view.rule.Rules;
  * Date rules hold where crm_simulate says so, whatever the time zone of the machine. A date without an offset it takes
  * by the offset of the day it runs on, so these are compared where clocks are never changed.
  */
+@Tag("extended")
 class DateRulesAgainstPacemakerTest {
     private static final List<String> MOMENTS = List.of(
             "2020-01-15T02:30:00Z",

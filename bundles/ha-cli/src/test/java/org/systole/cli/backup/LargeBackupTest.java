@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.cib.Element;
@@ -90,6 +91,7 @@ class LargeBackupTest {
     }
 
     @Test
+    @Tag("extended")
     void keepsTheOldBackupIfAFileGrowsBeyondTheLimit() throws IOException {
         Path backup = Files.writeString(directory.resolve("backup"), "old");
         extend(largeFile(), 1);

@@ -21,6 +21,7 @@ import java.util.function.Predicate;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -247,6 +248,7 @@ class DiskTroubleTest {
     }
 
     @Test
+    @Tag("extended")
     void fullDisksKeepAllNodesWorkingThroughRestartsAndSnapshots() {
         startAll();
         writeMany(5, "");

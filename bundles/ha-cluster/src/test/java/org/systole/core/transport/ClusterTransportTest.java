@@ -14,6 +14,7 @@ import java.util.List;
 import org.jgroups.ObjectMessage;
 import org.jgroups.util.ByteArray;
 import org.jgroups.util.Util;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ class ClusterTransportTest {
     Path base;
 
     @Test
+    @Tag("extended")
     void aLargeMessageArrivesOverUdp() throws Exception {
         TestChannels channels = new TestChannels(base, false, 2);
         TestChannels.End receiver = channels.connect(1, KEYS);

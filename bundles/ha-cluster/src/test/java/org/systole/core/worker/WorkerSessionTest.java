@@ -27,6 +27,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -210,6 +211,7 @@ class WorkerSessionTest
     /** The larger entry is not kept, and so arrives as a snapshot. */
     @ParameterizedTest
     @ValueSource(ints = {100_000, LogFeed.KEPT_BYTES})
+    @Tag("extended")
     void aLargeEntryArrivesAlthoughItDelaysTheHeartbeats(int bytes) throws IOException {
         try (StallingProxy proxy = new StallingProxy(port)) {
             start(WORKER, "right", proxy.port());
@@ -378,6 +380,7 @@ class WorkerSessionTest
 
     @ParameterizedTest
     @ValueSource(ints = {1, RebootClaims.MAX_FALSE_CLAIMS})
+    @Tag("extended")
     void aRebootCountsAfterACopyWasRefusedUnlessThatKeptTrying(int copies) throws BadSettings {
         startWithWorkersKey();
         join();

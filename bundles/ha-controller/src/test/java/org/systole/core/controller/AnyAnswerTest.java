@@ -113,6 +113,7 @@ class AnyAnswerTest {
 
     @ParameterizedTest
     @MethodSource("answersOfPromoted")
+    @Tag("extended")
     void oneCopyIsPromotedAgainOrItsNodeIsFenced(Answer answer) {
         promotesAfter(answer, 0);
     }

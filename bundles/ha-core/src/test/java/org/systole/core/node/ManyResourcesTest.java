@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import org.systole.core.settings.NodeSettings.Transport;
 
 /** A node that is given many resources at once, where others would soon take one that is silent for dead. */
 @Timeout(400)
+@Tag("extended")
 class ManyResourcesTest {
     private static final NodeId SELF = new NodeId("n1");
     private static final int RESOURCES = 1000;

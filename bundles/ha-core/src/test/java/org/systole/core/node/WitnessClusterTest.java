@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -188,6 +189,7 @@ class WitnessClusterTest {
 
     /** The two that were lost are a majority by what they know, and begin together beside the one that went on. */
     @Test
+    @Tag("extended")
     void whoIsLeftGoesOnWhenTheOthersAreGivenUpAndTheseStayOut() throws Exception {
         NodeId first = NODES.get(0);
         NodeId last = NODES.get(1);

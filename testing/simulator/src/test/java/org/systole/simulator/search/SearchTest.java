@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +44,7 @@ class SearchTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
+    @Tag("extended")
     void aPrintedStoryTakesTheSameCourseAsItsSeed(long seed) {
         Run.Outcome drawn = Run.of(seed);
         Story parsed = Story.parse(drawn.story().toString().lines().toList());

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.core.model.Position;
@@ -26,6 +27,7 @@ class RecycledLogTest {
     private Path directory;
 
     @Test
+    @Tag("extended")
     void powerCutsOnAFullDiskLoseNothingAndReviveNothing() throws IOException {
         long segments = 0;
         int cuts = 0;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.systole.cib.Xml;
 import org.systole.core.command.program.Typed;
@@ -42,6 +43,7 @@ class RestrictedXPathTest {
     }
 
     @Test
+    @Tag("extended")
     void deletesAnyNumberOfMatches() throws Xml.Malformed {
         FakeCluster cluster = cluster(700, "kind='write' xpath='//constraints'");
 
