@@ -15,7 +15,7 @@ public final class DisturbanceCheck implements Check {
     /** The steps that give the cluster no reason to act, as long as nothing has failed. */
     private static final String HARMLESS =
             "wait|slow|set-clock|.* --dry-run|systole (status|why|diagnose|wait|simulate|verify"
-                    + "|resource (refresh|cleanup)|fencing|failover check"
+                    + "|resource (refresh|cleanup|update \\S+ colour=\\d+)|fencing|failover check"
                     + "|fence (forget|release)|user|acknowledge|unacknowledge)"
                     + "|crm_resource .*--(refresh|cleanup)|crm_mon";
 

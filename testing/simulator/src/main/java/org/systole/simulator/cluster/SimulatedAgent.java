@@ -97,11 +97,11 @@ public final class SimulatedAgent {
             return new Event.Execution(false, OperationRecord.Ended.NOT_INSTALLED, code, "no interpreter", 10);
         }
         writeAttributes(call);
-        if (code == OK && call.action().matches("start|reload-agent")) {
+        if (expected && !call.action().equals("monitor")) {
             return new Event.Execution(
                     false,
                     OperationRecord.Ended.DONE,
-                    OK,
+                    code,
                     "",
                     10,
                     Restart.of(NEED_RESTART, call.definition().parameters()));
