@@ -1,6 +1,7 @@
 package org.systole.policy.state;
 
 import java.util.Optional;
+import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.ClusterOptions;
 import org.systole.cib.view.resource.OnFail;
@@ -54,6 +55,12 @@ public record Management(String rule, String sentence) {
                 return new Management("MAINTENANCE", "node " + state.node() + ", where it runs, is in maintenance");
             }
         }
+        Optional<NodeId> target = health.migrationTargets(instance)
+                .filter(node -> health.node(node).maintenance())
+                .findFirst();
+        if (target.isPresent()) {
+            return new Management("MAINTENANCE", "node " + target.get() + ", to which it migrates, is in maintenance");
+        }
         if (health.isAdoptedWithoutSecret(instance)) {
             return new Management(
                     "SECRET-MISSING",
@@ -73,7 +80,8 @@ public record Management(String rule, String sentence) {
 
     /** Whether {@code is-managed} or {@code maintenance} applies to the instance. */
     static boolean isSetUnmanaged(Instance instance) {
-        return isConfigured(instance) && !instance.primitive().managed();
+        return isConfigured(instance)
+                && (!instance.primitive().managed() || instance.primitive().maintenance());
     }
 
     /** The defaults do not apply to a deleted resource, but they do to a surplus instance of a clone. */

@@ -100,7 +100,7 @@ public final class NodeStatuses {
         Set<ResourceId> heard = new LinkedHashSet<>();
         instances
                 .all()
-                .filter(i -> i.primitive().anonymous() && i.primitive().managed() && heard.add(i.name()))
+                .filter(i -> i.primitive().anonymous() && !Management.isSetUnmanaged(i) && heard.add(i.name()))
                 .flatMap(i -> instances.states(i.name()).stream())
                 .filter(t -> t.answer() != null)
                 .forEach(t -> demands(t, new ResourceId(t.id()), maintained, fence, standby));

@@ -1,6 +1,8 @@
 package org.systole.simulator.check;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -39,11 +41,18 @@ public final class FencingCheck implements Check {
     /** The machines that ran services then, and were not members. */
     private final Set<NodeId> cutOffWhileServing = new TreeSet<>();
 
+    /** The failures whose resources have been unmanaged or in maintenance ever since. */
+    private final List<Observation> heldFailures = new ArrayList<>();
+
     public FencingCheck(Facts facts) {
         this.facts = facts;
         this.cluster = facts.cluster;
         suspects.addAll(cluster.setup.machines());
         cluster.log.listen((before, entry, after) -> {
+            if (entry instanceof Entry.Configure && !heldFailures.isEmpty()) {
+                Configured changed = new Configured(after.configuration());
+                heldFailures.removeIf(failure -> !isHeld(changed, failure));
+            }
             if (entry instanceof Entry.FenceRequest request && request.who().endsWith(" systole") && isDrilling()) {
                 suspects.add(request.node());
             }
@@ -105,6 +114,11 @@ public final class FencingCheck implements Check {
                         downWhenCut.add(node);
                     }
                     requireCause(seen);
+                }
+            }
+            case FAILED -> {
+                if (isHeld(facts.configured(), seen)) {
+                    heldFailures.add(seen);
                 }
             }
             case POWER_LOST -> powerLost(seen);
@@ -173,7 +187,18 @@ public final class FencingCheck implements Check {
         }
     }
 
+    private static boolean isHeld(Configured configured, Observation failure) {
+        return configured
+                .resource(failure.resource())
+                .filter(resource -> resource.metaValues("maintenance").equals(List.of("true"))
+                        || resource.metaValues("is-managed").equals(List.of("false")))
+                .isPresent();
+    }
+
     private boolean mayFence(Observation failure) {
+        if (heldFailures.contains(failure)) {
+            return false;
+        }
         return failure.detail().equals("stop")
                 || facts.episode().configurations.stream()
                         .flatMap(configured -> configured.resource(failure.resource()).stream())

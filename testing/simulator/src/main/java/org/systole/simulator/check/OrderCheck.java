@@ -42,6 +42,9 @@ public final class OrderCheck implements Check {
     /** The dependents that ran on when their prerequisite started, and may still be migrated instead of restarted. */
     private final Set<String> awaitingMigration = new TreeSet<>();
 
+    /** The primitives whose last operation is a failed start, each with the node. */
+    private final Map<String, NodeId> failedStarts = new TreeMap<>();
+
     public OrderCheck(Facts facts) {
         this.facts = facts;
         facts.cluster.log.listen((before, entry, after) -> {
@@ -76,6 +79,11 @@ public final class OrderCheck implements Check {
         switch (seen.kind()) {
             case DIED, STOPPED, MIGRATED -> awaitingMigration.remove(seen.resource());
             default -> {}
+        }
+        if (seen.is(Observation.Kind.FAILED, "start")) {
+            failedStarts.put(seen.resource(), seen.node());
+        } else if (seen.kind() == Observation.Kind.CALLED) {
+            failedStarts.remove(seen.resource());
         }
         // Without quorum, a node acts only on its own resources.
         if (seen.kind() != Observation.Kind.CALLED || !facts.isMember(seen.node())) {
@@ -194,13 +202,33 @@ public final class OrderCheck implements Check {
                 .filter(order -> order.primary().primitives().stream().anyMatch(member -> {
                     List<NodeId> places = facts.places(member.id(), order.primaryPromoted());
                     boolean local = isNeededLocally(configured, order, member);
+                    if (order.kind() == Dependency.Kind.ORDER && hasFailedToStart(member)) {
+                        return true;
+                    }
                     if (local ? !places.contains(node) : places.isEmpty()) {
                         return !isDoubtful(order.primary());
                     }
-                    return isEnding(order, member, local ? List.of(node) : places, local ? "stop|migrate_to" : "stop");
+                    return local ? isLeaving(configured, order, member, node) : isEnding(order, member, places, "stop");
                 }))
                 .findFirst()
                 .map(order -> "breaks the order '" + order + "'");
+    }
+
+    private boolean hasFailedToStart(Resource member) {
+        return failedStarts.containsKey(member.id())
+                && !member.isCloned()
+                && !member.onFail("start").contains("ignore")
+                && facts.places(member.id(), false).stream().allMatch(failedStarts.get(member.id())::equals);
+    }
+
+    /** Whether it leaves the node, or one of its own prerequisites migrates from there. */
+    private boolean isLeaving(Configured configured, Dependency order, Resource member, NodeId node) {
+        return isEnding(order, member, List.of(node), "stop|migrate_to")
+                || configured
+                        .needsOf(member)
+                        .filter(need -> order.kind() == Dependency.Kind.ORDER && isLocal(configured, need))
+                        .anyMatch(need -> need.primary().primitives().stream()
+                                .anyMatch(first -> isEnding(need, first, List.of(node), "migrate_to")));
     }
 
     /** Whether the cluster itself is ending the required role in all these places, which no hold excuses. */

@@ -82,7 +82,10 @@ final class FollowUps {
     private static Optional<String> holdWhatIsChanging(Moment moment) {
         return moment.recentCall()
                 .map(call -> moment.change(moment.dice.oneOf(
-                        "systole maintenance on node=" + call.node(), "systole resource unmanage " + call.resource())));
+                        "systole maintenance on node=" + call.node(),
+                        "systole maintenance on node=" + moment.node(),
+                        "systole maintenance on resource=" + call.resource(),
+                        "systole resource unmanage " + call.resource())));
     }
 
     /** What makes the cluster ask an agent that cannot tell, or that misses what a stop has left. */

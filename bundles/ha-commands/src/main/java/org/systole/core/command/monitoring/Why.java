@@ -331,7 +331,7 @@ public final class Why {
     private List<String> blocked(Set<String> names) {
         return snapshot.plan().stream()
                 .flatMap(p -> p.steps().stream())
-                .filter(s -> !s.blocked().isEmpty())
+                .filter(s -> !s.blocked().isEmpty() && !Steps.text(s).isEmpty())
                 .filter(s -> Steps.about(s).stream().anyMatch(names::contains))
                 .map(s -> "cannot " + Steps.text(s) + ": " + s.blocked())
                 .toList();

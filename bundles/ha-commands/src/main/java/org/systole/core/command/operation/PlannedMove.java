@@ -99,7 +99,7 @@ public final class PlannedMove {
 
     private ExitCode run() throws Refusal, UsageError {
         List<String> places = ResourceMoves.runningOn(session, id);
-        if (places.equals(List.of(node))) {
+        if (places.equals(List.of(node)) && heldFailure().isEmpty()) {
             return session.unchanged(id + " is already on " + node + "; nothing to do.");
         }
         Element top = new ResourceTree(session.cib()).need(id).get(0);

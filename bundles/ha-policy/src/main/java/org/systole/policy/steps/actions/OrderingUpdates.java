@@ -117,6 +117,9 @@ public final class OrderingUpdates {
 
     private void forward(Ordering relation) {
         ResourceActions then = relation.then();
+        if (relation.firstAct().up() && relation.thenAct().up()) {
+            awaitUnfinished(relation, then);
+        }
         if (!then.managed()) {
             passThrough(relation, then);
             return;
@@ -156,7 +159,6 @@ public final class OrderingUpdates {
             return;
         }
         unmovable(relation, then);
-        awaitHeldMigration(relation, then);
         if (then.assumedRunning && relation.first().stream().anyMatch(first -> wouldRestart(relation, first, then))) {
             then.assumedRunning = false; // it starts whatever its probes find
             touched(then);
@@ -172,19 +174,25 @@ public final class OrderingUpdates {
         }
     }
 
-    /** A dependent that runs keeps running, but a start waits for the migration as it would without the hold. */
-    private void awaitHeldMigration(Ordering relation, ResourceActions then) {
-        if (relation.thenAct() != Act.START || (then.active() && !then.stop)) {
+    /** A dependent that runs keeps running, but a start or promotion waits, as it would without the hold. */
+    private void awaitUnfinished(Ordering relation, ResourceActions then) {
+        Optional<String> cause = relation.first().stream()
+                .map(first -> first.unfinished)
+                .filter(what -> !what.isEmpty())
+                .findFirst();
+        if (cause.isEmpty() || lacking(relation) || !lacking(relation, first -> first.unfinished.isEmpty())) {
             return;
         }
-        Optional<ResourceActions> migrating =
-                relation.first().stream().filter(first -> first.inTransit).findFirst();
-        if (migrating.isEmpty() || !lacking(relation, first -> !first.inTransit)) {
-            return;
-        }
-        String why = then + " waits for the live migration of the unmanaged " + migrating.get();
-        if (then.makeStartUnrunnable(BlockReason.itself(why))) {
+        String why = then + " waits for " + cause.get() + ", which is on hold";
+        boolean promotion = relation.thenAct() == Act.PROMOTE;
+        if (promotion
+                ? then.promote && then.forbidPromote(BlockReason.itself(why))
+                : (!then.active() || then.stop) && then.makeStartUnrunnable(BlockReason.itself(why))) {
             then.note("ORDER", relation.responsible(), why);
+            touched(then);
+        }
+        if (!promotion && relation.symmetrical() && then.unfinished.isEmpty()) {
+            then.unfinished = cause.get();
             touched(then);
         }
     }

@@ -1,5 +1,6 @@
 package org.systole.policy.steps.actions;
 
+import java.util.List;
 import java.util.SortedMap;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
@@ -8,6 +9,7 @@ import org.systole.cib.view.resource.OnFail;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.state.Definitions;
 import org.systole.policy.state.HistoryEntry;
+import org.systole.policy.state.Instance;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.NodeStatuses;
 import org.systole.policy.state.RemoteNodeState;
@@ -31,8 +33,7 @@ public final class RequiredActions {
         if (!work.managed()) {
             work.startable = !isEndedBy("stop", work, snapshot);
             work.promotable = !isEndedBy("demote", work, snapshot);
-            work.inTransit = snapshot.origin().systole()
-                    && health.migrationTargets(work.instance).findAny().isPresent();
+            work.unfinished = snapshot.origin().systole() ? unfinished(work.instance, health) : "";
             return;
         }
         noteUnfinishedMigrations(work);
@@ -72,6 +73,21 @@ public final class RequiredActions {
                 && work.instance.active().stream()
                         .allMatch(state ->
                                 state.busy() && state.pending().operation().equals(operation));
+    }
+
+    /** A monitor may fail while an operator works on the resource, so its failure does not count. */
+    private static String unfinished(Instance held, NodeStatuses health) {
+        if (health.migrationTargets(held).findAny().isPresent()) {
+            return "the live migration of " + held.id();
+        }
+        List<ResourceState> active = held.active();
+        return !active.isEmpty()
+                        && active.stream()
+                                .allMatch(state -> state.failed()
+                                        && !state.failure().operation().equals("monitor"))
+                ? "the recovery of " + held.id() + " from its failed "
+                        + active.getFirst().failure().operation()
+                : "";
     }
 
     private static void noteUnfinishedMigrations(ResourceActions work) {

@@ -53,8 +53,8 @@ public final class ResourceActions {
     public boolean stopsAfterProbes;
     /** Whether only a better node or another resource can make it stop. See {@code DeferredStops}. */
     public boolean mayKeepRunning;
-    /** Whether a hold has interrupted its live migration, so that no dependent can start yet. */
-    boolean inTransit;
+    /** What a hold has left unfinished in it or in a prerequisite, so that no dependent can start; or empty. */
+    String unfinished = "";
     /** Whether it is not promoted because of what it must be near in that role. */
     boolean held;
     /** Whether it would have to begin anew where it runs, had it a place; what it is part of then begins in vain. */
