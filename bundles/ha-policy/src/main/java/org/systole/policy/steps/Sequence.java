@@ -78,6 +78,7 @@ public final class Sequence {
             toAssumeRunning = new StopsAfterProbes(instances, draft, byWork).add(snapshot.configuration(), probes);
             RecoveryStops.skipRemoteProbes(snapshot, draft, byWork, probes);
             decisions.relations().wholes().forEach(dependents::add);
+            decisions.relations().all().forEach(dependents::addInGroup);
         }
         decisions
                 .orphans()

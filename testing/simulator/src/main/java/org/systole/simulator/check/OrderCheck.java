@@ -308,7 +308,8 @@ public final class OrderCheck implements Check {
                         && !isDoubtful(order.dependent()))
                 .filter(order -> order.dependent().primitives().stream()
                         .anyMatch(dependent -> facts.places(dependent.id(), false).stream()
-                                .anyMatch(place -> decided != null && isKnownToRun(decided, dependent, place))));
+                                .anyMatch(place -> place.equals(node)
+                                        || (decided != null && isKnownToRun(decided, dependent, place)))));
     }
 
     private static boolean isKnownToRun(ClusterState state, Resource primitive, NodeId node) {

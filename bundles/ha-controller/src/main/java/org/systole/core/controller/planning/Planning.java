@@ -368,7 +368,8 @@ public final class Planning {
     /**
      * The scheduler orders every start after every fencing. A member whose fencing the circuit breaker postpones still
      * reports what it runs, so a start waits only through the stops that the fencing implies. A {@link RestartInPlace}
-     * does not wait either. Nor does a start wait for the capacity of a resource whose agent cannot answer its probe.
+     * does not wait either. Nor does a start wait for another resource whose agent cannot answer its probe, neither
+     * for its capacity nor as its prerequisite, without which the agent may be unable to tell.
      */
     public static Plan withoutNeedlessWaits(ClusterState state, Plan plan, Predicate<NodeId> isHeld) {
         SortedMap<Integer, NodeId> fencings = new TreeMap<>();
@@ -392,6 +393,13 @@ public final class Planning {
             after.removeIf(id -> fencings.containsKey(id) && isNeedless(state, step, fencings.get(id), held));
             if (step.action() instanceof Action.Pseudo pseudo && pseudo.freesCapacity()) {
                 after.removeAll(inconclusive);
+            } else if (step.action() instanceof Action.ResourceAction action
+                    && (action.operation() == Action.Operation.START
+                            || action.operation() == Action.Operation.PROMOTE)) {
+                after.removeIf(id -> inconclusive.contains(id)
+                        && !((Action.ResourceAction) plan.steps().get(id).action())
+                                .resource()
+                                .equals(action.resource()));
             }
             steps.add(new Plan.Step(step.id(), step.action(), after, step.inFlight(), step.blocked(), step.reason()));
         }
