@@ -76,7 +76,9 @@ final class LiveMigration {
         ResourceRecord there = target.resources().get(intent.resource());
         Optional<Definition> sent =
                 state.node(intent.node()).resources().get(intent.resource()).definition();
-        return state.withNode(target.with(intent.resource(), there.arriving(sent)));
+        ClusterState next = state.withNode(target.with(intent.resource(), there.arriving(sent)));
+        return sent.map(definition -> SecretLifetimes.sentAlong(next, intent, definition))
+                .orElse(next);
     }
 
     /**

@@ -24,6 +24,7 @@ import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.KeptSecrets.Lifetime;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.operation.Intent;
 import org.systole.core.state.operation.ResourceRecord;
 import org.systole.core.state.secret.SecretReferences;
 
@@ -166,6 +167,23 @@ public final class SecretLifetimes {
             }
         }
         return next;
+    }
+
+    /** A live migration keeps the instance's definition, so its target needs the copies that the source has. */
+    static ClusterState sentAlong(ClusterState state, Intent sending, Definition definition) {
+        KeptSecrets secrets = state.secrets();
+        for (String name : definition.parameters().keySet()) {
+            KeptSecrets.Key key = new KeptSecrets.Key(KeptSecrets.owner(sending.resource()), name);
+            Optional<String> copy =
+                    secrets.stored(KeptSecrets.runningKey(key, sending.node(), definition.parameters()));
+            if (copy.isPresent()) {
+                secrets = secrets.with(
+                        KeptSecrets.runningKey(key, new NodeId(sending.peer()), definition.parameters()),
+                        copy,
+                        Optional.of(Lifetime.DELETED));
+            }
+        }
+        return secrets.equals(state.secrets()) ? state : state.withSecrets(secrets);
     }
 
     /** The state after an entry, without the secrets that are no longer needed. */
