@@ -96,6 +96,9 @@ public final class LogLevel {
     /** Events are recorded with the outages, under the same numbers on all nodes. */
     public static final int EVENT_JOURNAL = 7;
 
+    /** A lost witness is fenced if it is one of a pair, so that the takeover's reboot is completed. */
+    public static final int WITNESS_OF_A_PAIR = 7;
+
     /** The outage records of a service include those of the resources that are {@code part-of} it. */
     public static final int COMPOSITE_SERVICES = 7;
 

@@ -227,7 +227,9 @@ public class Applier implements Entry.Visitor<Applier.Applied> {
     }
 
     protected boolean isIdleWitness(NodeRecord node) {
-        return NodesChanges.isIdleWitness(state, node);
+        return NodesChanges.isIdleWitness(state, node)
+                && (state.level() < LogLevel.WITNESS_OF_A_PAIR
+                        || !state.layout().isTwoNodeModeFor(node.node()));
     }
 
     private Demand demand(Entry.Lost entry) {
