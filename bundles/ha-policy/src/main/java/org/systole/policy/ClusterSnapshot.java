@@ -36,6 +36,9 @@ public final class ClusterSnapshot {
     /** The attribute of {@code <status>} for {@link #isNew}. */
     public static final String NEW_RESOURCES = "new-resources";
 
+    /** The attribute of {@code <status>} for {@link #isFencingHeld}. */
+    public static final String FENCING_HELD = "fencing-held";
+
     private final SnapshotInput input;
     private final Configuration configuration;
     private final List<NodeReport> reports;
@@ -254,6 +257,12 @@ public final class ClusterSnapshot {
     /** Whether a lost ticket can have a member fenced. If not, its resources are stopped. */
     public boolean canFenceMembers() {
         return configuration.options().fencingEnabled() && (input.haveQuorum() || !origin.needsMajority());
+    }
+
+    /** Whether the circuit breaker protects the member. Known only if a ticket has {@code loss-policy=fence}. */
+    public boolean isFencingHeld(NodeId member) {
+        String held = input.cib().childOrEmpty("status").attribute(FENCING_HELD, "");
+        return List.of(held.split(" ", -1)).contains(member.value());
     }
 
     private boolean device() {

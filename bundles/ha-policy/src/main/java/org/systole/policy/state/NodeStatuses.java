@@ -93,7 +93,9 @@ public final class NodeStatuses {
                 .forEach(instance -> {
                     instance.notable().forEach(t -> demands(t, instance.id(), maintained, fence, standby));
                     if (snapshot.canFenceMembers()) { // else it is merely stopped
-                        snapshot.tickets().condemned(instance).forEach(t -> fence.putIfAbsent(t.node(), Tickets.LOST));
+                        snapshot.tickets().condemned(instance).stream()
+                                .filter(t -> !snapshot.isFencingHeld(t.node()))
+                                .forEach(t -> fence.putIfAbsent(t.node(), Tickets.LOST));
                     }
                 });
         // what a copy of an anonymous clone left where it has been stopped, and no copy is now, counts as well

@@ -80,11 +80,10 @@ public final class Facts extends ObservedFacts {
 
     private boolean requiresFencing(Resource primitive, NodeId node) {
         return Stream.concat(
-                                failures.answeredWith(primitive, "fence"),
-                                failures.of(primitive)
-                                        .filter(failure -> failure.detail().equals("stop")))
-                        .anyMatch(failure -> failure.node().equals(node))
-                || (cluster.machine(node).runs(primitive.id()) && lacksTicket(primitive, "fence"));
+                        failures.answeredWith(primitive, "fence"),
+                        failures.of(primitive)
+                                .filter(failure -> failure.detail().equals("stop")))
+                .anyMatch(failure -> failure.node().equals(node));
     }
 
     /** While no resource is managed, only a pair fences a lost node; see docs/reference/fencing.md. */

@@ -59,7 +59,7 @@ public final class OutageCheck implements Check {
                     && facts.isMembershipSettled()
                     && !facts.isHeld(service)
                     && !isMarkedAsFailed(service)
-                    && !hasFailedStop(service, places.get(0))) {
+                    && !awaitsFencing(service, places.get(0))) {
                 now.put(service.id(), places.get(0));
                 compare(service, places.get(0));
             }
@@ -88,11 +88,14 @@ public final class OutageCheck implements Check {
     }
 
     /** Such a service counts as down while it waits for its node's fencing, which the circuit breaker can hold. */
-    private boolean hasFailedStop(Resource service, NodeId node) {
+    private boolean awaitsFencing(Resource service, NodeId node) {
         return service.primitives().stream()
-                .flatMap(facts.failures::of)
-                .anyMatch(failure ->
-                        failure.detail().equals("stop") && failure.node().equals(node));
+                .flatMap(primitive -> Stream.concat(
+                        facts.failures
+                                .of(primitive)
+                                .filter(failure -> failure.detail().equals("stop")),
+                        facts.failures.answeredWith(primitive, "fence")))
+                .anyMatch(failure -> failure.node().equals(node));
     }
 
     private void compare(Resource service, NodeId node) {

@@ -35,7 +35,8 @@ public final class PlacementCheck implements Check {
         if (!facts.isMember(machine.node)) {
             return expiredLease(machine, primitive.get());
         }
-        if (!facts.isMembershipSettled() || facts.isHeld(primitive.get())) {
+        boolean binding = facts.isMembershipSettled() || facts.lacksTicket(primitive.get(), "fence");
+        if (!binding || facts.isHeld(primitive.get())) {
             return Optional.empty();
         }
         Function<String, Function<String, Violation>> as =

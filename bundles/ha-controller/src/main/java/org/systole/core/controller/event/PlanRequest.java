@@ -21,6 +21,7 @@ import org.systole.core.state.Entry;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.machine.Applier;
 import org.systole.core.state.operation.ResourceRecord;
+import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.SnapshotInput;
 import org.systole.policy.state.WithoutQuorum;
 
@@ -116,10 +117,30 @@ public record PlanRequest(
      * @param cib the state's configuration and status
      */
     public SnapshotInput input(Element cib) {
-        Element seen = quorate() ? cib : cib.mapChildren(s -> s.name().equals("status") ? seen(s) : s);
+        Element seen = quorate()
+                ? withHeldFencings(cib)
+                : cib.mapChildren(s -> s.name().equals("status") ? seen(s) : s);
         Element document = manner == Manner.ALONE_AND_ENDING ? withPolicy(seen, "stop") : seen;
         RuleZone zone = ClusterZone.of(state).map(RuleZone::of).orElse(RuleZone.UTC);
         return new SnapshotInput(document, quorate(), Instant.ofEpochSecond(at), zone, returning);
+    }
+
+    /** Another site may start what has lost its ticket, so that must stop if its node cannot be fenced now. */
+    private Element withHeldFencings(Element cib) {
+        if (state.view().tickets().stream()
+                .noneMatch(ticket -> ticket.lossPolicy().equalsIgnoreCase("fence"))) {
+            return cib;
+        }
+        List<String> held = state.nodes().values().stream()
+                .filter(NodeRecord::online)
+                .map(NodeRecord::node)
+                .filter(node ->
+                        state.fencing().brake().holdsRunning(node, state, at).isPresent())
+                .map(NodeId::value)
+                .toList();
+        return held.isEmpty()
+                ? cib
+                : cib.replacing(cib.childOrEmpty("status").with(ClusterSnapshot.FENCING_HELD, String.join(" ", held)));
     }
 
     /** The status for a node that is alone. Another site may start what has lost its ticket, so that is not frozen. */
