@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.systole.core.controller.planning.PolicyBrain;
@@ -18,6 +19,7 @@ import org.systole.core.controller.planning.PolicyBrain;
  * that a failing seed is replayed with {@code -Dsimulation.first=SEED -Dsimulation.seeds=1}; {@code
  * -Dsimulation.story=N} shows the last N lines of its story.
  */
+@Tag("extended")
 class SimulationTest {
     private static final long FIRST = Long.getLong("simulation.first", 1);
     private static final long SEEDS = Seeds.count("simulation.seeds", 29, 350);

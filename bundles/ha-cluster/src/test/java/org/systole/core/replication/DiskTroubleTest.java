@@ -186,6 +186,7 @@ class DiskTroubleTest {
     }
 
     @Test
+    @Tag("extended")
     void damagedLogsDoNotFoundAClusterThatForgetsEverything() throws IOException {
         startAll();
         writeMany(5, "");

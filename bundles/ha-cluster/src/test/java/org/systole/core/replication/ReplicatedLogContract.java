@@ -30,6 +30,7 @@ public interface ReplicatedLogContract {
     LogBench bench(int size);
 
     @Test
+    @Tag("extended")
     default void allNodesApplyTheSameEntriesInTheSameOrder() {
         try (LogBench bench = bench(3)) {
             LogHistory history = new LogHistory(bench);
@@ -42,6 +43,7 @@ public interface ReplicatedLogContract {
     }
 
     @Test
+    @Tag("extended")
     default void onlyTheLeaderAcceptsProposals() {
         try (LogBench bench = bench(3)) {
             LogHistory history = new LogHistory(bench);
@@ -83,6 +85,7 @@ public interface ReplicatedLogContract {
     }
 
     @Test
+    @Tag("extended")
     default void aPausedLeaderThatWakesContradictsNobody() {
         try (LogBench bench = bench(3)) {
             LogHistory history = new LogHistory(bench);

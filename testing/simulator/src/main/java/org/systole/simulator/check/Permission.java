@@ -116,7 +116,7 @@ final class Permission {
         String ticket = constraint.attribute("ticket", "");
         String policy = constraint.attribute("loss-policy", "stop");
         Optional<Boolean> granted = facts.isGranted(ticket);
-        boolean ends = policy.equals("stop") || (policy.equals("demote") && promoted);
+        boolean ends = policy.matches("stop|fence") || (policy.equals("demote") && promoted);
         forbidIf(
                 ends && (granted.equals(Optional.of(false)) || facts.isInStandby(ticket)),
                 "the site lacks the ticket " + ticket);

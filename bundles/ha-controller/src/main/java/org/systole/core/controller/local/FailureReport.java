@@ -34,7 +34,10 @@ public final class FailureReport {
     public static Optional<Entry> of(ClusterState state, Verb.Fail verb, int rc, long at) {
         NodeRecord node = state.node(verb.node());
         ResourceRecord record = node.resources().get(verb.resource());
-        if (record == null || record.certainlyInactive() || record.known() == Known.SENT || node.incarnation().isEmpty()) {
+        if (record == null
+                || record.certainlyInactive()
+                || record.known() == Known.SENT
+                || node.incarnation().isEmpty()) {
             return Optional.empty();
         }
         Duration interval = state.view()

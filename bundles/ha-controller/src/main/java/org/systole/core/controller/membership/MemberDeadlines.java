@@ -108,7 +108,7 @@ public final class MemberDeadlines {
 
     /**
      * Without fencing, a lost member's resources would start elsewhere although it evidently still runs. A lost member
-     * can no longer declare its watchdog or SBD slot, so without them it would stay unclean even after it has recovered.
+     * can no longer declare its watchdog or SBD slot, so without them it would stay unclean after it has recovered.
      */
     private boolean canFence(NodeRecord record) {
         return known.state.fencingEnabled()
