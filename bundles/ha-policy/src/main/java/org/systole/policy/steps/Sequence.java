@@ -127,7 +127,9 @@ public final class Sequence {
             // of several of which some are enough, those that cannot act are not waited for
             boolean counts = relation.needed() >= relation.first().size()
                     || !relation.firstAct().up()
-                    || work.wants(relation.firstAct());
+                    || work.wants(relation.firstAct())
+                    || (snapshot.origin().systole()
+                            && first.of(relation.firstAct()).stream().anyMatch(draft::underWay));
             for (int f : counts ? first.of(relation.firstAct()) : List.<Integer>of()) {
                 then.of(relation.thenAct()).forEach(t -> tie(relation.mandatory(), f, t));
                 if (waivable) {

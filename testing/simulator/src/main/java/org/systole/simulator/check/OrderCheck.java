@@ -286,13 +286,12 @@ public final class OrderCheck implements Check {
                 .map(order -> "breaks the order '" + order + "'");
     }
 
-    /** Whether it is a primitive that can migrate, or a clone of one. */
+    /** Whether it is a primitive that can migrate, a clone of one, or a group of them. */
     private static boolean isMigratable(Resource resource) {
-        return resource.descendants().noneMatch(part -> part.element().name().equals("group"))
-                && resource.primitives()
-                        .getFirst()
-                        .meta("allow-migrate", "false")
-                        .equals("true");
+        return (!resource.isCloned() || resource.primitives().size() == 1)
+                && resource.primitives().stream()
+                        .allMatch(primitive ->
+                                primitive.meta("allow-migrate", "false").equals("true"));
     }
 
     /** What has run on the previous instance of a prerequisite stops before the next one starts. */

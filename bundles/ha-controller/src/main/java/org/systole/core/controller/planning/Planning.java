@@ -25,6 +25,7 @@ import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.machine.RestartInPlace;
 import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.ResourceRecord;
 import org.systole.core.transition.ActionLimits;
 import org.systole.core.transition.PlanConflicts;
 import org.systole.core.transition.UnderWay;
@@ -368,7 +369,7 @@ public final class Planning {
     /**
      * The scheduler orders every start after every fencing. A member whose fencing the circuit breaker postpones still
      * reports what it runs, so a start waits only through the stops that the fencing implies. A {@link RestartInPlace}
-     * does not wait either. Nor does a start wait for another resource whose agent cannot answer its probe, neither
+     * does not wait either. Nor does a start or recovery wait for a resource whose agent cannot answer its probe, neither
      * for its capacity nor as its prerequisite, without which the agent may be unable to tell.
      */
     public static Plan withoutNeedlessWaits(ClusterState state, Plan plan, Predicate<NodeId> isHeld) {
@@ -393,9 +394,7 @@ public final class Planning {
             after.removeIf(id -> fencings.containsKey(id) && isNeedless(state, step, fencings.get(id), held));
             if (step.action() instanceof Action.Pseudo pseudo && pseudo.freesCapacity()) {
                 after.removeAll(inconclusive);
-            } else if (step.action() instanceof Action.ResourceAction action
-                    && (action.operation() == Action.Operation.START
-                            || action.operation() == Action.Operation.PROMOTE)) {
+            } else if (step.action() instanceof Action.ResourceAction action && restores(state, action)) {
                 after.removeIf(id -> inconclusive.contains(id)
                         && !((Action.ResourceAction) plan.steps().get(id).action())
                                 .resource()
@@ -404,6 +403,16 @@ public final class Planning {
             steps.add(new Plan.Step(step.id(), step.action(), after, step.inFlight(), step.blocked(), step.reason()));
         }
         return new Plan(steps, plan.placement(), plan.reasons(), plan.warnings(), plan.unstartable());
+    }
+
+    /** Whether the operation is a start, a promotion, or the first part of the recovery from a failure. */
+    private static boolean restores(ClusterState state, Action.ResourceAction action) {
+        ResourceRecord record = state.node(action.node()).resources().get(action.resource());
+        return switch (action.operation()) {
+            case START, PROMOTE -> true;
+            case STOP, DEMOTE -> record != null && record.known().failed();
+            default -> false;
+        };
     }
 
     /** The fencing of another node does not queue behind a held one either. */
