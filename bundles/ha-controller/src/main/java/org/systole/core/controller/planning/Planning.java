@@ -369,8 +369,8 @@ public final class Planning {
     /**
      * The scheduler orders every start after every fencing. A member whose fencing the circuit breaker postpones still
      * reports what it runs, so a start waits only through the stops that the fencing implies. A {@link RestartInPlace}
-     * does not wait either. Nor does a start or recovery wait for a resource whose agent cannot answer its probe, neither
-     * for its capacity nor as its prerequisite, without which the agent may be unable to tell.
+     * does not wait either. Nor does a start or recovery wait for a resource whose agent cannot answer its probe,
+     * neither for its capacity nor as its prerequisite, without which the agent may be unable to tell.
      */
     public static Plan withoutNeedlessWaits(ClusterState state, Plan plan, Predicate<NodeId> isHeld) {
         SortedMap<Integer, NodeId> fencings = new TreeMap<>();
