@@ -55,9 +55,9 @@ public record CausedFencings(List<NodeId> nodes, boolean unknown) {
         return mayFence(now) && hasCause(now, changed);
     }
 
-    /** Only one of two nodes gains quorum by a fencing; any other refuses the change without quorum. */
+    /** Only one of two voters gains quorum by a fencing; any other refuses the change without quorum. */
     private static boolean mayFence(Snapshot now) {
-        return now.quorate() || now.votes().twoNode().isPresent();
+        return now.quorate() || now.votes().expected() == 2;
     }
 
     /** A node that is not a member, a recorded failure, a request by an attribute, or a ticket that may be lost. */
