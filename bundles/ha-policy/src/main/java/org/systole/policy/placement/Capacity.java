@@ -35,7 +35,8 @@ final class Capacity {
         BALANCED,
         MINIMAL;
 
-        static Strategy of(String word) {
+        static Strategy of(ClusterSnapshot snapshot) {
+            String word = snapshot.configuration().options().get("placement-strategy", "default");
             return switch (word.toLowerCase(Locale.ROOT)) {
                 case "utilization" -> UTILIZATION;
                 case "balanced" -> BALANCED;
@@ -65,7 +66,7 @@ final class Capacity {
         this.pins = pins;
         this.snapshot = snapshot;
         this.health = health;
-        this.strategy = Strategy.of(snapshot.configuration().options().get("placement-strategy", "default"));
+        this.strategy = Strategy.of(snapshot);
         for (NodeStatus node : health.nodes()) {
             left.add(numbers(node.report().utilization()));
         }
@@ -137,6 +138,12 @@ final class Capacity {
     private SortedMap<String, Integer> need(Instance instance) {
         return needs.computeIfAbsent(
                 instance.id(), i -> numbers(instance.primitive().utilization()));
+    }
+
+    private SortedMap<String, Integer> need(Set<Instance> instances) {
+        SortedMap<String, Integer> all = new TreeMap<>();
+        instances.forEach(one -> need(one).forEach((name, amount) -> all.merge(name, amount, Integer::sum)));
+        return all;
     }
 
     void take(Instance instance, NodeStatus node) {
@@ -217,7 +224,8 @@ final class Capacity {
 
     /**
      * Excludes nodes that have not enough left for the instance together with all that must be with it and has no
-     * place yet. If no node has enough for all, those count that have enough for the instance alone.
+     * place yet. If no node has enough for all, the need of those that run beside it counts, so that none of them
+     * stops for a preference.
      *
      * @return whether it must do without the others
      */
@@ -231,15 +239,14 @@ final class Capacity {
         if (!counts()) {
             return false;
         }
-        SortedMap<String, Integer> all = new TreeMap<>();
         Set<Instance> company = company(instance, links, table);
-        company.forEach(i -> need(i).forEach((n, v) -> all.merge(n, v, Integer::sum)));
-        boolean together = health.nodes().stream()
-                .anyMatch(n -> n.canRun() && scores[n.index()] >= 0 && fits(plusKept(all, company, n, table), n));
+        boolean together = health.nodes().stream().anyMatch(node -> canHost(node, company, scores, table));
+        Set<Instance> counted = together ? company : runningPart(instance, company, scores, table);
+        SortedMap<String, Integer> all = need(counted);
         for (NodeStatus node : health.nodes()) {
-            SortedMap<String, Integer> needed = together && !pins.holds(instance, node)
-                    ? plusKept(all, company, node, table)
-                    : plusKept(need(instance), Set.of(instance), node, table);
+            SortedMap<String, Integer> needed = pins.holds(instance, node)
+                    ? plusKept(need(instance), Set.of(instance), node, table)
+                    : plusKept(all, counted, node, table);
             if (scores[node.index()] > Score.MINUS_INFINITY && !fits(needed, node)) {
                 scores[node.index()] = Score.MINUS_INFINITY;
                 causes.add(
@@ -252,6 +259,25 @@ final class Capacity {
             }
         }
         return !together;
+    }
+
+    /** Those of the company that run beside the instance, if they can all stay there; otherwise the instance alone. */
+    private Set<Instance> runningPart(Instance instance, Set<Instance> company, int[] scores, Assignments table) {
+        if (!snapshot.origin().staysWithoutStickiness()
+                || instance.active().size() != 1
+                || snapshot.returning(instance.id()).isPresent()) {
+            return Set.of(instance);
+        }
+        NodeStatus home = health.node(instance.active().getFirst().node());
+        Set<Instance> part = new LinkedHashSet<>(company);
+        part.removeIf(one -> homes(one).noneMatch(home.id()::equals));
+        return part.contains(instance) && canHost(home, part, scores, table) ? part : Set.of(instance);
+    }
+
+    private boolean canHost(NodeStatus node, Set<Instance> claimants, int[] scores, Assignments table) {
+        return node.canRun()
+                && scores[node.index()] >= 0
+                && fits(plusKept(need(claimants), claimants, node, table), node);
     }
 
     /**

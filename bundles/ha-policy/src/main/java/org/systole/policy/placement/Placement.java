@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.resource.OnFail;
 import org.systole.cib.view.resource.RemoteNode;
@@ -52,7 +53,7 @@ public final class Placement {
 
     /** One after the other; who comes first has more choice. */
     public static Placement of(ClusterSnapshot snapshot, Instances instances, NodeStatuses health) {
-        return CrashBans.place(snapshot, instances, health, bans -> of(snapshot, instances, health, Map.of(), bans));
+        return CrashBans.place(snapshot, instances, health, bans -> of(snapshot, instances, health, bans));
     }
 
     /**
@@ -71,9 +72,15 @@ public final class Placement {
         Map<ResourceId, Turn> known = new LinkedHashMap<>();
         untouched.forEach(id -> known.put(id, before.turns.get(id)));
         return CrashBans.place(snapshot, instances, health, bans -> {
-            Placement placement = known.isEmpty() ? null : of(snapshot, instances, health, known, bans);
-            return placement == null ? of(snapshot, instances, health, Map.of(), bans) : placement;
+            Placement placement =
+                    known.isEmpty() ? null : of(snapshot, instances, health, known, bans, UnaryOperator.identity());
+            return placement == null ? of(snapshot, instances, health, bans) : placement;
         });
+    }
+
+    private static Placement of(ClusterSnapshot snapshot, Instances instances, NodeStatuses health, CrashBans bans) {
+        return PrerequisiteRoom.place(
+                snapshot, instances, reorder -> of(snapshot, instances, health, Map.of(), bans, reorder));
     }
 
     /** Null if one of those whose turns are known would now choose otherwise. */
@@ -82,7 +89,8 @@ public final class Placement {
             Instances whole,
             NodeStatuses health,
             Map<ResourceId, Turn> known,
-            CrashBans bans) {
+            CrashBans bans,
+            UnaryOperator<List<RuntimeResource>> reorder) {
         List<Instance> all = new ArrayList<>(whole.all().toList());
         all.addAll(whole.orphans());
         Instances instances = whole.without(known.keySet());
@@ -124,7 +132,7 @@ public final class Placement {
         List<RuntimeResource> units = new ArrayList<>(whole.units());
         units.addAll(instances.implied());
         instances.orphans().forEach(o -> units.add(new RuntimeResource.Single(o)));
-        List<RuntimeResource> sorted = precedence.sorted(units);
+        List<RuntimeResource> sorted = reorder.apply(precedence.sorted(units));
         Turns turns = new Turns(assigner, table, causes);
         for (RuntimeResource unit : sorted) {
             Turn turn = known.get(unit.id());

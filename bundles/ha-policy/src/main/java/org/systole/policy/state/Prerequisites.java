@@ -25,11 +25,20 @@ public final class Prerequisites {
 
     /** Reads the constraints of the configuration. */
     public Prerequisites(Configuration configuration, Instances instances) {
+        this(configuration, configuration.colocations(), instances);
+    }
+
+    /** Reads only the order constraints. */
+    public static Prerequisites byOrder(Configuration configuration, Instances instances) {
+        return new Prerequisites(configuration, List.of(), instances);
+    }
+
+    private Prerequisites(Configuration configuration, List<Colocation> colocations, Instances instances) {
         this.instances = instances;
         configuration.orders().stream()
                 .filter(order -> order.kind() == Order.Kind.MANDATORY)
                 .forEach(order -> order.first().forEach(first -> link(order.then(), first)));
-        for (Colocation colocation : configuration.colocations()) {
+        for (Colocation colocation : colocations) {
             link(colocation.dependent(), colocation.primary());
             link(colocation.primary(), colocation.dependent());
         }
@@ -38,6 +47,11 @@ public final class Prerequisites {
     /** The direct and indirect prerequisites of a top-level resource. */
     public Set<ResourceId> of(ResourceId top) {
         return closure(direct(top), this::direct);
+    }
+
+    /** The direct and indirect prerequisites of any of these top-level resources. */
+    public Set<ResourceId> of(Collection<ResourceId> tops) {
+        return closure(tops.stream().flatMap(top -> direct(top).stream()).toList(), this::direct);
     }
 
     private List<ResourceId> direct(ResourceId top) {

@@ -85,16 +85,24 @@ public final class ServiceCheck implements Check {
                 && primitive.top().primitives().size() == 1;
     }
 
-    /** A stopped resource that waits for another one keeps its room, as in Pacemaker. */
+    /** A stopped resource that waits for another one keeps its room, as in Pacemaker, but not from that one. */
     private boolean hasCapacity(Resource primitive, NodeId node) {
         int needed = facts.configured().primitives().stream()
                 .filter(other -> other.id().equals(primitive.id())
                         || facts.world.machine(node).runs(other.id())
-                        || isWaiting(other, node))
+                        || (isWaiting(other, node) && !isOrderedAfter(other, primitive)))
                 .mapToInt(Resource::utilization)
                 .sum();
         return !facts.configured().countsCapacity()
                 || needed <= facts.configured().capacity(node);
+    }
+
+    private boolean isOrderedAfter(Resource dependent, Resource prerequisite) {
+        return !dependent.top().id().equals(prerequisite.top().id())
+                && facts.configured()
+                        .needsOf(dependent)
+                        .anyMatch(need -> need.isOrder()
+                                && prerequisite.isIn(need.primary().id()));
     }
 
     private boolean isWaiting(Resource primitive, NodeId node) {
