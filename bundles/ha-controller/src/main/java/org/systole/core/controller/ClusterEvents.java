@@ -171,10 +171,11 @@ public final class ClusterEvents {
 
     private void resource(String node, String resource, Optional<ResourceRecord> before, ResourceRecord after) {
         Known was = before.map(ResourceRecord::known).orElse(Known.UNHEARD);
-        if (was == after.known() || after.pending().isPresent()) {
+        boolean held = before.filter(ResourceRecord::ranBeforeHold).isPresent();
+        if (was == after.known() || after.pending().isPresent() || (held && after.runs())) {
             return;
         }
-        boolean wasActive = was == Known.STARTED || was == Known.PROMOTED || was.failed();
+        boolean wasActive = was == Known.STARTED || was == Known.PROMOTED || was.failed() || held;
         switch (after.known()) {
             case STARTED, PROMOTED ->
                 add(ClusterEvent.Kind.RESOURCE_STARTED, node, resource, after, resource + " runs on " + node, "");

@@ -38,7 +38,10 @@ class MonitorsInMaintenanceTest {
             watching.follow();
             counts.add(watching.count());
         }
+        cluster.members.carriedOut("monitor", Members.SELF, "", 0);
+        watching.follow();
 
-        assertThat(counts).containsExactly(1, 0, 1);
+        assertThat(counts).containsExactly(1, 0, 0);
+        assertThat(watching.count()).as("after the probe that ends the hold").isEqualTo(1);
     }
 }

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.model.Incarnation;
+import org.systole.core.state.machine.EndedHolds;
 import org.systole.core.state.operation.IntentId;
 import org.systole.core.state.operation.Known;
 import org.systole.core.state.operation.OperationRecord;
@@ -30,14 +31,41 @@ class EndedHoldsTest {
     }
 
     @Test
-    void theEndOfTheHoldDiscardsOnlyWhatSaysStopped() {
+    void theEndOfTheHoldCausesAProbeOnAllNodes() {
         maintenance("n1", true);
         assertThat(cluster.known("web", "n2")).isEqualTo(Known.STOPPED);
 
         maintenance("n1", false);
 
-        assertThat(cluster.known("web", "n1")).isEqualTo(Known.STARTED);
+        assertThat(cluster.known("web", "n1")).isEqualTo(Known.UNKNOWN);
         assertThat(cluster.known("web", "n2")).isEqualTo(Known.UNHEARD);
+    }
+
+    @Test
+    void aResourceMayHaveMovedUntilItIsFound() {
+        maintenance("n1", true);
+        maintenance("n1", false);
+        cluster.restored().absent("web", "n1");
+        assertThat(mayHaveMovedTo("n2")).isTrue();
+
+        cluster.intent("monitor", "web", "n3").result("web", "n3", 0);
+
+        assertThat(mayHaveMovedTo("n2")).isFalse();
+    }
+
+    @Test
+    void aResourceHasNotMovedToANodeThatLackedItsSoftware() {
+        cluster.intent("monitor", "web", "n2").result("web", "n2", 5);
+
+        maintenance("n1", true);
+        maintenance("n1", false);
+
+        assertThat(mayHaveMovedTo("n2")).isFalse();
+        assertThat(mayHaveMovedTo("n3")).isTrue();
+    }
+
+    private boolean mayHaveMovedTo(String node) {
+        return EndedHolds.mayHaveMovedTo(cluster.state(), cluster.node(node), new ResourceId("web"));
     }
 
     @Test
@@ -70,6 +98,7 @@ class EndedHoldsTest {
         maintenance("n1", true);
         maintenance("n1", false);
         assertThat(cluster.known("web", "n2")).isEqualTo(Known.UNKNOWN);
+        cluster.intent("monitor", "web", "n1").result("web", "n1", 0);
 
         Incarnation life = before.incarnation().orElseThrow();
         ResourceId web = new ResourceId("web");

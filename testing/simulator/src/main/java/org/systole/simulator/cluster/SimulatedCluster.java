@@ -300,10 +300,10 @@ public final class SimulatedCluster implements ObservedCluster, SimulatedLog.Env
         machine(node).services.putIfAbsent(resource, new Machine.Service(new TreeMap<>()));
     }
 
-    /** Whether the resource is recorded as stopped on the node. */
+    /** Whether the resource is recorded as stopped on the node, and not merely as not installed. */
     public boolean hasFoundStopped(NodeId node, String resource) {
         ResourceRecord record = log.committed().node(node).resources().get(new ResourceId(resource));
-        return record != null && record.certainlyInactive();
+        return record != null && record.certainlyInactive() && !record.saidNotInstalled();
     }
 
     /** An operator moves a service without the cluster, if that runs on one other machine. */

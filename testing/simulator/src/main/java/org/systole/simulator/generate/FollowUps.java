@@ -27,7 +27,13 @@ final class FollowUps {
         if (HOLD.matcher(previous).matches()) {
             return moveByHand(moment).or(() -> Optional.of(workOnANode(moment)));
         }
-        if (previous.startsWith("move-by-hand ")) {
+        if (previous.startsWith("move-by-hand ") && moment.dice.chance(0.3)) {
+            return Optional.of(previous.replace("move-by-hand", "remove-program"));
+        }
+        if (previous.startsWith("move-by-hand ")
+                || (previous.startsWith("remove-program ")
+                        && moment.configured.is("maintenance-mode")
+                        && moment.dice.chance(0.6))) {
             return Optional.of(moment.confirmedChange("systole maintenance off"));
         }
         Matcher restart = RESTART.matcher(previous);

@@ -13,6 +13,7 @@ import org.systole.core.controller.event.Knowledge;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.state.Capabilities;
+import org.systole.core.state.machine.EndedHolds;
 import org.systole.core.state.operation.IntentId;
 
 /**
@@ -97,7 +98,14 @@ public final class InconclusiveProbes {
                                         + " tell (" + entry.getValue().reason() + "), so it is neither monitored nor"
                                         + " started elsewhere")
                         .withRemedy("Restore what the agent needs; the probe is repeated every " + RETRY_MILLIS / 1000
-                                + " s. Otherwise run: systole fence " + known.self()))
+                                + " s. " + alternative(entry.getKey())))
                 .toList();
+    }
+
+    private String alternative(ResourceId resource) {
+        return EndedHolds.mayHaveMovedTo(known.state, known.me(), resource)
+                ? "If it is stopped there, end any hold on it and run: systole resource refresh " + resource + " node="
+                        + known.self()
+                : "Otherwise run: systole fence " + known.self();
     }
 }

@@ -23,6 +23,7 @@ import org.systole.core.state.Life;
 import org.systole.core.state.NodeAttributes;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.machine.ActiveResource;
+import org.systole.core.state.machine.EndedHolds;
 import org.systole.core.state.operation.Intent;
 import org.systole.core.state.operation.IntentId;
 import org.systole.core.state.operation.Known;
@@ -72,10 +73,12 @@ public final class LocalActivity {
         return unrecorded.stream().map(resource -> active.get(resource)).toList();
     }
 
-    /** Whether the resource was started, found, or perhaps delivered here, and nothing has shown it stopped since. */
+    /** Whether the resource was started, found, or perhaps delivered or moved here, and not seen stopped since. */
     boolean mayBeActive(ResourceId resource) {
         ResourceRecord record = known.me().resources().get(resource);
-        return active.containsKey(resource) || (record != null && record.known().brought());
+        return active.containsKey(resource)
+                || (record != null && record.known().brought())
+                || EndedHolds.mayHaveMovedTo(known.state, known.me(), resource);
     }
 
     /** The operation in progress with this ID; empty for one of a fence device. */

@@ -415,6 +415,7 @@ class TargetCheckerTest {
         assertThat(checks.findings()).hasSize(1).noneMatch(found -> found.failed() || checks.isBeingConfirmed(found));
 
         cluster.apply(new Entry.SetAttribute(N1, "maintenance", Optional.empty(), 100));
+        cluster.execute("monitor", "web", N1, 0);
         cluster.advance(10);
         assertThat(cluster.findings()).containsExactly("failed n2 web: no image");
 

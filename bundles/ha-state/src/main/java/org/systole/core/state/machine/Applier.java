@@ -539,6 +539,10 @@ public class Applier implements Entry.Visitor<Applier.Applied> {
                     && LiveMigration.awaitsPeer(state, n, entry.resource())) {
                 cleaned = cleaned.with(entry.resource(), n.resources().get(entry.resource()));
             }
+            Optional<ResourceRecord> held = EndedHolds.forgotten(state, n, entry.resource());
+            if (held.isPresent() && !cleaned.resources().containsKey(entry.resource())) {
+                cleaned = cleaned.with(entry.resource(), held.get());
+            }
             return entry.retry() ? cleaned.withFailures(n.failures()) : cleaned;
         });
         return changed(

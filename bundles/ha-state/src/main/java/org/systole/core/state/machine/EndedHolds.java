@@ -1,21 +1,26 @@
 package org.systole.core.state.machine;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.view.resource.Primitive;
 import org.systole.cib.view.resource.Resource;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeAttributes;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.operation.IntentId;
 import org.systole.core.state.operation.Known;
 import org.systole.core.state.operation.ResourceRecord;
 
 /**
- * An operator may start a resource by hand while it is unmanaged or in maintenance. When that hold ends, the records
- * that call it stopped are discarded, so it is probed on those nodes before it can start anywhere. A probe in progress
- * may have looked too early, so it is repeated.
+ * An operator may start, stop or move a resource by hand while it is unmanaged or in maintenance. When that hold ends,
+ * its records are discarded, so it is probed on all nodes before anything starts or stops it. Failures that a probe
+ * cannot replace stay. A probe in progress may have looked too early, so it is repeated.
  */
-final class EndedHolds {
+public final class EndedHolds {
     private static final String MAINTENANCE = "maintenance";
 
     private final ClusterState state;
@@ -68,6 +73,8 @@ final class EndedHolds {
                     next = next.with(resource, record.withOutdatedProbe());
                 } else if (History.saysOnlyStopped(node, resource)) {
                     next = unprobed(state, next, resource);
+                } else if (earlier.holds(resource, node) && isReplaceableByProbe(node, resource)) {
+                    next = next.with(resource, record.doubted().withLast(record.last()));
                 }
             }
         }
@@ -81,12 +88,62 @@ final class EndedHolds {
      */
     static NodeRecord unprobed(ClusterState state, NodeRecord node, ResourceId resource) {
         ResourceRecord record = node.resources().get(resource);
+        boolean possibleTarget = isPossibleTarget(state, resource, record);
+        IntentId mark = possibleTarget ? record.last() : IntentId.NONE;
         if (LastingFailures.exist(state, node, resource)) {
-            return node.with(resource, record.withKnown(Known.UNKNOWN));
+            return node.with(resource, record.withKnown(Known.UNKNOWN).withLast(mark));
         }
-        return isInMaintenance(state, node)
-                ? node.with(resource, record.awaitingOptionalProbe())
+        if (isInMaintenance(state, node)) {
+            return node.with(resource, record.awaitingOptionalProbe().withLast(mark));
+        }
+        return possibleTarget
+                ? node.with(resource, ResourceRecord.unheard(record.agent()).withLast(mark))
                 : node.without(resource);
+    }
+
+    /**
+     * Whether the resource may run on a node whose agent cannot tell: that agent could tell before the hold, and no
+     * other node has found the resource since, or monitors it.
+     */
+    public static boolean mayHaveMovedTo(ClusterState state, NodeRecord node, ResourceId resource) {
+        ResourceRecord record = node.resources().get(resource);
+        return state.level() >= LogLevel.PROBES_AFTER_HOLDS
+                && record != null
+                && record.isPossibleTargetOfMove()
+                && (records(state, resource).noneMatch(ResourceRecord::runs)
+                        || new EndedHolds(state).isUnmonitored(resource));
+    }
+
+    /** The record that remains if a refresh or a restart forgets a stopped resource during its hold. */
+    static Optional<ResourceRecord> forgotten(ClusterState state, NodeRecord node, ResourceId resource) {
+        return Optional.ofNullable(node.resources().get(resource))
+                .filter(record -> state.level() >= LogLevel.PROBES_AFTER_HOLDS
+                        && (History.saysOnlyStopped(node, resource)
+                                || (record.isPossibleTargetOfMove()
+                                        && record.pending().isEmpty()))
+                        && new EndedHolds(state).holds(resource)
+                        && (record.isPossibleTargetOfMove() || isPossibleTarget(state, resource, record)))
+                .map(record -> ResourceRecord.unheard(record.agent()).withLast(record.last()));
+    }
+
+    private static boolean isPossibleTarget(ClusterState state, ResourceId resource, ResourceRecord stopped) {
+        return !stopped.saidNotInstalled()
+                && records(state, resource).anyMatch(other -> other.mayRun() && !other.awaitsProbeDespiteHistory());
+    }
+
+    private static Stream<ResourceRecord> records(ClusterState state, ResourceId resource) {
+        return state.nodes().values().stream()
+                .map(node -> node.resources().get(resource))
+                .filter(Objects::nonNull);
+    }
+
+    /** A resource that runs, or that a monitor has found stopped, has left nothing that a probe could miss. */
+    private boolean isReplaceableByProbe(NodeRecord node, ResourceId resource) {
+        ResourceRecord record = node.resources().get(resource);
+        return record.pending().isEmpty()
+                && !record.isFenceDevice()
+                && state.facts().of(resource).isPresent()
+                && (record.runs() || (record.monitorFoundStopped() && !LastingFailures.exist(state, node, resource)));
     }
 
     /** A resource that is managed again is also probed on the nodes that stay in maintenance. */
@@ -94,13 +151,24 @@ final class EndedHolds {
         return !holds(resource) && (earlier.holds(resource) || (earlier.holds(node) && !holds(node)));
     }
 
+    private boolean holds(ResourceId resource, NodeRecord node) {
+        return state.options().maintenance() || isUnmanaged(resource) || holds(node);
+    }
+
     private boolean holds(NodeRecord node) {
         return nodesInMaintenance.stream().anyMatch(held -> held.node().equals(node.node()));
     }
 
     private boolean holds(ResourceId resource) {
+        return isUnmanaged(resource) || isUnmonitored(resource);
+    }
+
+    private boolean isUnmonitored(ResourceId resource) {
         return state.options().maintenance()
-                || isUnmanaged(resource)
+                || state.facts()
+                        .primitive(resource)
+                        .filter(Primitive::maintenance)
+                        .isPresent()
                 || nodesInMaintenance.stream().anyMatch(held -> mayRun(resource, held));
     }
 

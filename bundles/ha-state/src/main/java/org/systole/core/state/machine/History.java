@@ -88,6 +88,8 @@ public class History {
             refuse(result, "intent " + result.intent() + " is not pending");
         } else if (record.pending().get().intent().notice().isPresent()) {
             settleNotice(result, record, record.pending().get().intent());
+        } else if (result.notRun() && EndedHolds.mayHaveMovedTo(state, node, result.resource())) {
+            put(result.resource(), record.withoutPending());
         } else if (isExcusedProbe(result, record)) {
             put(result.resource(), record.withoutPending().withKnown(Known.STOPPED));
         } else if (result.notRun()) {

@@ -87,8 +87,10 @@ public class Membership {
         before.resources().forEach((id, record) -> {
             if (state.level() >= LogLevel.LASTING_FAILURES && LastingFailures.exist(state, before, id)) {
                 unknown.put(id, LastingFailures.kept(record));
-            } else if (!record.certainlyInactive()) {
-                unknown.put(id, record.doubted());
+            } else {
+                EndedHolds.forgotten(state, before, id)
+                        .or(() -> Optional.of(record.doubted()).filter(_ -> !record.certainlyInactive()))
+                        .ifPresent(kept -> unknown.put(id, kept));
             }
         });
         return unknown;

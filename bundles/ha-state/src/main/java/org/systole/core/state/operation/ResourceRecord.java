@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.systole.api.agent.ResourceAgent;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.resource.Definition;
@@ -19,7 +20,8 @@ import org.systole.cib.view.resource.Definition;
  * @param agent {@code class:provider:type} or {@code class:type} it was operated with
  * @param known what the settled operations say
  * @param last the newest settled intent; in a {@link Known#STRAY} record, the {@code migrate_to} that did not succeed;
- *     while an outdated probe is pending, that probe
+ *     while an outdated probe is pending, that probe; a record that awaits a probe keeps it only to mark the end of a
+ *     hold, see {@link #ranBeforeHold} and {@link #isPossibleTargetOfMove}
  * @param pending an intent whose outcome is not known; while there is one, the resource is possibly active
  * @param history lines by their id in the operation history, such as {@code web_last_0}
  * @param definition what it was started with, or found with, and is watched and stopped with; empty while it does not
@@ -114,6 +116,24 @@ public record ResourceRecord(
     /** It counts as stopped unless a further probe finds it running. Plans probe where no history is. */
     public ResourceRecord awaitingOptionalProbe() {
         return new ResourceRecord(agent, Known.STOPPED, last, Optional.empty(), new TreeMap<>());
+    }
+
+    public ResourceRecord withLast(IntentId intent) {
+        return new ResourceRecord(agent, known, intent, pending, history, definition, lockedSince, claim);
+    }
+
+    /** Whether it was active here until a hold ended, and has not been probed since. */
+    public boolean ranBeforeHold() {
+        return known == Known.UNKNOWN && history.isEmpty() && isMarked();
+    }
+
+    /** Whether it was stopped here until a hold ended, where an operator could have moved it, and awaits a probe. */
+    public boolean isPossibleTargetOfMove() {
+        return awaitsFirstProbe() && isMarked();
+    }
+
+    private boolean isMarked() {
+        return !last.equals(IntentId.NONE) && !hasOutdatedProbe();
     }
 
     public boolean awaitsOptionalProbe() {
@@ -218,6 +238,21 @@ public record ResourceRecord(
 
     private static String sending(ResourceId resource) {
         return resource + "_migrate_to_0";
+    }
+
+    /** Whether it has failed, and a recurring monitor now finds it cleanly stopped. */
+    public boolean monitorFoundStopped() {
+        return known.failed()
+                && history.entrySet().stream()
+                        .anyMatch(line -> line.getKey()
+                                        .endsWith("_monitor_" + line.getValue().intervalMillis())
+                                && line.getValue().intervalMillis() > 0
+                                && line.getValue().meaning() == ResourceAgent.Status.NOT_RUNNING.code());
+    }
+
+    /** Whether an operation has found its agent or its software missing. */
+    public boolean saidNotInstalled() {
+        return history.values().stream().anyMatch(line -> line.meaning() == ResourceAgent.Status.NOT_INSTALLED.code());
     }
 
     /** Whether all that is known of it is that it could not be looked for. */

@@ -1,0 +1,13 @@
+# A refresh during the hold does not make "not installed" count as stopped.
+seed 1
+setup voters 3
+configure stonith create power simulated pcmk_host_check=none
+configure resource create r0 ocf:sim:Service op monitor interval=4s
+configure constraint location r0 prefers node1=50
+idle: root@node2$ systole resource unmanage r0
+idle: move-by-hand node3 r0
+idle: remove-program node3 r0
+idle: root@node2$ systole resource refresh r0
+idle: root@node2$ systole resource refresh r0
+idle: root@node2$ systole resource manage r0
+idle: repair node3
