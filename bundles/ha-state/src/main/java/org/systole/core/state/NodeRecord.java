@@ -295,9 +295,9 @@ public record NodeRecord(
         ResourceRecord record = resources().get(resource);
         NodeRecord next = this;
         if (record != null && record.pending().isEmpty()) {
-            boolean stopped =
-                    record.certainlyInactive() || (record.known() == Known.UNHEARD && record.isPossibleTargetOfMove());
-            next = stopped ? without(resource) : with(resource, record.doubted());
+            next = record.certainlyInactive() || record.isOnlyMarked()
+                    ? without(resource)
+                    : with(resource, record.doubted());
         }
         TreeMap<String, String> attributes = new TreeMap<>(next.attributes());
         attributes

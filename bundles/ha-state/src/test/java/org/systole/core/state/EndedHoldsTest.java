@@ -7,6 +7,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.Element;
+import org.systole.cib.patch.CibPatch;
 import org.systole.core.model.Incarnation;
 import org.systole.core.state.machine.EndedHolds;
 import org.systole.core.state.operation.IntentId;
@@ -62,6 +64,18 @@ class EndedHoldsTest {
 
         assertThat(mayHaveMovedTo("n2")).isFalse();
         assertThat(mayHaveMovedTo("n3")).isTrue();
+    }
+
+    @Test
+    void aDeletedResourceLeavesNoRecordWhereItWasStopped() {
+        maintenance("n2", true);
+        maintenance("n2", false);
+
+        Element before = cluster.state().configurationDocument();
+        Element after = before.replacing(before.childOrEmpty("configuration").replacing(Element.of("resources")));
+        cluster.apply(new Entry.Configure(CibPatch.between(before, after), "", "", "", 100));
+
+        assertThat(cluster.node("n2").resources()).isEmpty();
     }
 
     private boolean mayHaveMovedTo(String node) {

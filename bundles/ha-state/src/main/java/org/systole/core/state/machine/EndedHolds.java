@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.resource.Primitive;
 import org.systole.cib.view.resource.Resource;
+import org.systole.cib.view.resource.TargetRole;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeAttributes;
@@ -128,11 +129,15 @@ public final class EndedHolds {
 
     private static boolean isPossibleTarget(ClusterState state, ResourceId resource, ResourceRecord stopped) {
         return !stopped.saidNotInstalled()
-                && records(state, resource).anyMatch(other -> other.mayRun() && !other.awaitsProbeDespiteHistory());
+                && state.facts()
+                        .primitive(resource)
+                        .filter(primitive -> primitive.targetRole() != TargetRole.STOPPED)
+                        .isPresent();
     }
 
     private static Stream<ResourceRecord> records(ClusterState state, ResourceId resource) {
         return state.nodes().values().stream()
+                .filter(NodeRecord::online)
                 .map(node -> node.resources().get(resource))
                 .filter(Objects::nonNull);
     }

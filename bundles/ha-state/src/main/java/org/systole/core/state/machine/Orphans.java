@@ -92,7 +92,7 @@ public final class Orphans {
 
     private static boolean isGone(ClusterState state, ResourceId resource, ResourceRecord record) {
         return record.pending().isEmpty()
-                && record.certainlyInactive()
+                && (record.certainlyInactive() || record.isOnlyMarked())
                 && state.facts().of(resource).isEmpty();
     }
 

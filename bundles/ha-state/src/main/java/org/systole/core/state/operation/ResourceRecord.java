@@ -132,6 +132,11 @@ public record ResourceRecord(
         return awaitsFirstProbe() && isMarked();
     }
 
+    /** Whether no more is known of it than without a record, apart from {@link #isPossibleTargetOfMove}. */
+    public boolean isOnlyMarked() {
+        return known == Known.UNHEARD && isMarked();
+    }
+
     private boolean isMarked() {
         return !last.equals(IntentId.NONE) && !hasOutdatedProbe();
     }
