@@ -241,11 +241,20 @@ public final class FencingDecisions {
     private boolean isGivenUp(NodeId target, FencingRound round) {
         return vain(target) >= round.tries().size()
                 && !needsUnfencing(known.state.node(target))
+                && !hasLostExecutor(target)
                 && known.state
                         .fencing()
                         .demand(target)
                         .filter(Demand::byCluster)
                         .isEmpty();
+    }
+
+    /** Such an attempt says nothing about the devices. */
+    private boolean hasLostExecutor(NodeId target) {
+        return known.state.fencingHistory().reversed().stream()
+                .filter(attempt -> attempt.target().equals(target))
+                .limit(1)
+                .anyMatch(last -> last.said().equals(InterruptedUnfencings.executorGone(last.executor())));
     }
 
     private int vain(NodeId target) {
