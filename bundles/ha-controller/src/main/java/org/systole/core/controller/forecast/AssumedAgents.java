@@ -56,6 +56,9 @@ final class AssumedAgents {
     /** By attribute, the nodes that lacked it when their agent wrote it. */
     private final Map<String, SortedSet<NodeId>> gained = new TreeMap<>();
 
+    /** By attribute, the nodes on which the stop of its agent has withdrawn it. */
+    private final Map<String, SortedSet<NodeId>> lost = new TreeMap<>();
+
     /** The resources that have started or been promoted after several agents have raced to write an attribute. */
     private final SortedSet<ResourceId> raced = new TreeSet<>();
 
@@ -248,6 +251,8 @@ final class AssumedAgents {
     private void set(NodeRecord node, String name, Optional<String> value) {
         if (value.isPresent() && !node.attributes().containsKey(name)) {
             gained.computeIfAbsent(name, _ -> new TreeSet<>()).add(node.node());
+        } else if (value.isEmpty() && node.attributes().containsKey(name)) {
+            lost.computeIfAbsent(name, _ -> new TreeSet<>()).add(node.node());
         }
         written.put(List.of(node.node(), name), new Entry.SetAttribute(node.node(), name, value, 0));
     }
@@ -296,6 +301,12 @@ final class AssumedAgents {
             unknown.add("what stops depends on how long " + restarted.first()
                     + " takes to restart, and on the delay (dampen) of its attribute");
         }
+        lost.entrySet().stream()
+                .filter(attribute -> stoppedMeanwhile && attribute.getValue().size() > 1)
+                .map(Map.Entry::getKey)
+                .filter(name -> !AttributeWriters.isScore(name))
+                .findFirst()
+                .ifPresent(name -> unknown.add("services may move while only some nodes have withdrawn " + name));
         if (!startedUnprobed.isEmpty()) {
             unknown.add("probes are outstanding, and may find that " + startedUnprobed.first() + " already runs");
         }
