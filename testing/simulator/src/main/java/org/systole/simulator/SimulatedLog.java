@@ -277,6 +277,9 @@ public final class SimulatedLog {
         Position position = new Position(entryTerm, slots.size() + 1L);
         Entry decoded = EntryCodec.decode(entry);
         if (decoded instanceof Entry.Voters list) {
+            if (voters.size() == 2 && leader.isPresent()) {
+                applyCommitted(reachableFrom(leader.get()));
+            }
             voters = list.voters();
         }
         Applied applied = rules.apply(committed, position, decoded);
@@ -296,6 +299,18 @@ public final class SimulatedLog {
         }
         replicas.values().forEach(this::deliver);
         return applied;
+    }
+
+    /** A follower applies what is committed before it acknowledges an entry, and a pair needs that acknowledgement. */
+    private void applyCommitted(List<NodeId> nodes) {
+        int length = slots.size();
+        nodes.stream()
+                .map(replicas::get)
+                .forEach(replica -> agenda.after(0, () -> {
+                    for (int behind = length - replica.applied; behind > 0 && replica.applied < length; behind--) {
+                        replica.catchUp();
+                    }
+                }));
     }
 
     /** One of two nodes makes itself the only voter. Only a voter is certain to have every committed entry. */
@@ -390,7 +405,8 @@ public final class SimulatedLog {
     private void commit(NodeId proposer, long proposedIn, byte[] entry, java.util.function.Consumer<Submission> then) {
         boolean current = proposedIn == term && leads(proposer);
         if (!current) {
-            if (agenda.chance(0.5)) {
+            // A list of voters takes effect where it is appended, so it cannot turn up after later ones.
+            if (agenda.chance(0.5) && EntryCodec.votersAfter(entry).isEmpty()) {
                 limbo.add(new Limbo(proposedIn, entry));
             }
             agenda.after(500, () -> then.accept(new Submission(How.UNKNOWN, "leadership lost")));

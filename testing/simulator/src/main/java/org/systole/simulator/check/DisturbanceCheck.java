@@ -88,7 +88,7 @@ public final class DisturbanceCheck implements Check {
             episode.seen(Observation.Kind.STOPPED)
                     .filter(stop -> facts.configured()
                             .resource(stop.resource())
-                            .filter(primitive -> primitive.isIn(service))
+                            .filter(primitive -> primitive.isIn(service) && !facts.lacksTicket(primitive, "stop"))
                             .isPresent())
                     .filter(stop -> facts.places(stop.resource(), false).isEmpty())
                     .findFirst()

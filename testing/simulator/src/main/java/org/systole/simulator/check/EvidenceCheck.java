@@ -104,6 +104,9 @@ public final class EvidenceCheck implements Check {
                 && facts.isMember(places.getFirst())
                 && !isDamaged(cluster.machine(places.getFirst()))
                 && facts.configured().resource(id).stream()
+                        .flatMap(facts.failures::of)
+                        .noneMatch(failure -> failure.is(Observation.Kind.FAILED, "stop"))
+                && facts.configured().resource(id).stream()
                         .anyMatch(resource -> facts.isIndependent(resource)
                                 && new Permission(facts, resource, target.node, false).isGiven());
     }

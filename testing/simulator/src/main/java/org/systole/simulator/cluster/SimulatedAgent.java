@@ -210,6 +210,11 @@ public final class SimulatedAgent {
         if (!cluster.network.isLinked(machine.node, target.node) || target.runs(call.resource())) {
             return ERROR;
         }
+        // Without fencing, a node that has left is assumed to run nothing, and no rule could make that safe.
+        if (!cluster.log.committed().fencingEnabled()
+                && cluster.process(target.node).isEmpty()) {
+            return ERROR;
+        }
         target.services.put(call.resource(), machine.services.remove(call.resource()));
         cluster.record(Observation.Kind.MIGRATED, target.node, call.resource(), machine.node.value());
         return OK;
