@@ -201,7 +201,9 @@ final class Draft {
             while (!ready.isEmpty()) {
                 int step = ready.remove();
                 left.remove(step);
-                then.get(step).stream().filter(t -> --waits[t] == 0).forEach(ready::add);
+                then.get(step).stream()
+                        .filter(t -> after.get(t).contains(step) && --waits[t] == 0)
+                        .forEach(ready::add);
             }
             int freed = release(circles(left));
             if (freed < 0) {
