@@ -39,12 +39,22 @@ final class PrerequisiteRoom {
             return usual;
         }
         PrerequisiteRoom room = new PrerequisiteRoom(snapshot, instances);
-        Set<ResourceId> missing = room.missing(usual);
-        if (missing.isEmpty()) {
-            return usual;
+        Placement best = usual;
+        Placement latest = usual;
+        Set<ResourceId> missing = new TreeSet<>();
+        while (missing.addAll(room.missing(latest))) {
+            latest = placer.apply(units -> room.movedForward(missing, units));
+            best = room.countStartable(latest) > room.countStartable(best) ? latest : best;
         }
-        Placement reordered = placer.apply(units -> room.movedForward(missing, units));
-        return room.placed(reordered).stream().anyMatch(missing::contains) ? reordered : usual;
+        return best;
+    }
+
+    /** The top-level resources that have a node, as have all their prerequisites. */
+    private long countStartable(Placement placement) {
+        Set<ResourceId> placed = placed(placement);
+        return placed.stream()
+                .filter(top -> placed.containsAll(prerequisites.of(top)))
+                .count();
     }
 
     /** The top-level resources that have no node, although a resource that has one is ordered after them. */
@@ -63,7 +73,7 @@ final class PrerequisiteRoom {
                 .toList());
     }
 
-    /** Puts each missing prerequisite directly before the first resource that needs it. */
+    /** Puts each missing prerequisite directly before the first resource that needs it, after its own. */
     private List<RuntimeResource> movedForward(Set<ResourceId> missing, List<RuntimeResource> units) {
         Map<ResourceId, Integer> turns = new TreeMap<>();
         for (int turn = 0; turn < units.size(); turn++) {
@@ -76,7 +86,8 @@ final class PrerequisiteRoom {
             }
         }
         return units.stream()
-                .sorted(Comparator.comparing(unit -> turns.get(unit.id())))
+                .sorted(Comparator.comparing((RuntimeResource unit) -> turns.get(unit.id()))
+                        .thenComparing(unit -> prerequisites.of(unit.id()).size()))
                 .toList();
     }
 }
