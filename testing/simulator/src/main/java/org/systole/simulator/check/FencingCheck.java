@@ -130,6 +130,8 @@ public final class FencingCheck implements Check {
             case STARTED, MIGRATED -> {
                 if (!cluster.machine(node).storage
                         && facts.isMember(node)
+                        && facts.configured().devices().stream()
+                                .anyMatch(device -> device.agent().matches(".*(san|reservation)"))
                         && disconnectedIn.getOrDefault(node, 0) < cluster.machine(node).boot) {
                     cluster.report("starts-before-unfencing", seen + " without its storage");
                 }
