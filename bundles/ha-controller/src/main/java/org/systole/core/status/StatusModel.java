@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.systole.api.agent.AgentTemplate;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
@@ -35,6 +36,8 @@ import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.model.Votes;
 import org.systole.core.model.Wait;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.NodeRecord;
 import org.systole.core.state.OutageHistory;
 import org.systole.core.state.ServiceOutages;
 import org.systole.core.state.report.SharedFileRisks;
@@ -173,6 +176,7 @@ public final class StatusModel {
         Element configuration = input.cib().childOrEmpty("configuration");
         List<Problem> all = new ArrayList<>(ReportProblems.of(
                 report, input.votes(), configuration, input.time().instant()));
+        live.ifPresent(readiness -> all.replaceAll(problem -> whileProbing(problem, readiness.state())));
         all.addAll(input.reported());
         live.ifPresent(readiness ->
                 all.addAll(CompositeProblems.of(readiness.state().view().composites(), report, input.outages())));
@@ -194,6 +198,27 @@ public final class StatusModel {
                 .forEach(finding -> all.add(
                         ProblemCode.ALERT_FAILING.of(finding.object(), finding.sentence() + "; " + finding.fix())));
         this.health = ClusterHealth.of(all, this::isAcknowledged);
+    }
+
+    /** After a refresh or a hold, the report lacks a running resource until its probe has ended. */
+    private static Problem whileProbing(Problem problem, ClusterState state) {
+        String id = problem.subject();
+        return problem.code() != ProblemCode.RESOURCE_STOPPED
+                ? problem
+                : probingNode(id, state)
+                        .map(node -> ProblemCode.RESOURCE_CHANGING.of(
+                                id, id + " was active on " + node + ", and awaits a probe there"))
+                        .orElse(problem);
+    }
+
+    private static Optional<NodeId> probingNode(String primitive, ClusterState state) {
+        ResourceId id = new ResourceId(primitive);
+        return state.nodes().values().stream()
+                .filter(node -> node.awaitsProbeOf(id) && !node.capabilities().isInconclusive(id))
+                .filter(node -> AgentTemplate.covers(
+                        node.agents(), node.resources().get(id).agent()))
+                .map(NodeRecord::node)
+                .findFirst();
     }
 
     /** Until these are over, nothing can be forecast. An unclean worker blocks only the resources in its scope. */
@@ -249,6 +274,12 @@ public final class StatusModel {
                         readiness -> readiness.state().view().composites().ids().contains(service))
                 .flatMap(_ -> input.outages().service(service))
                 .flatMap(ServiceOutages::openOutage)
+                .isPresent();
+    }
+
+    /** Whether the primitive was active on a node, and awaits a probe there. */
+    public boolean isProbing(String primitive) {
+        return live.flatMap(readiness -> probingNode(primitive, readiness.state()))
                 .isPresent();
     }
 

@@ -26,7 +26,7 @@ import org.systole.core.state.ResourceFacts;
 import org.systole.core.state.Unusual;
 import org.systole.core.state.codec.SentCopies;
 import org.systole.core.state.machine.Admission;
-import org.systole.core.state.machine.EndedHolds;
+import org.systole.core.state.machine.MovesByHand;
 import org.systole.core.state.operation.Intent;
 import org.systole.core.state.operation.Notice;
 import org.systole.core.state.operation.ResourceRecord;
@@ -309,10 +309,8 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
                     return Optional.of(what + " is waiting: the deleted " + dependent.get() + " is being probed there");
                 }
             }
-            ResourceRecord here = node.resources().get(operation.resource());
             boolean firstProbe = operation.operation() == Action.Operation.PROBE
-                    && (here == null || here.awaitsFirstProbe())
-                    && !EndedHolds.mayHaveMovedTo(state, node, operation.resource());
+                    && MovesByHand.isStoppedWithoutAgent(state, node, operation.resource());
             if (firstProbe && node.witness()) { // planned before the node had published its role
                 return Optional.of(what + " is waiting: the node is a witness");
             }

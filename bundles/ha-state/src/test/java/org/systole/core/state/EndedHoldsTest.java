@@ -10,7 +10,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.patch.CibPatch;
 import org.systole.core.model.Incarnation;
-import org.systole.core.state.machine.EndedHolds;
+import org.systole.core.state.machine.MovesByHand;
 import org.systole.core.state.operation.IntentId;
 import org.systole.core.state.operation.Known;
 import org.systole.core.state.operation.OperationRecord;
@@ -79,7 +79,7 @@ class EndedHoldsTest {
     }
 
     private boolean mayHaveMovedTo(String node) {
-        return EndedHolds.mayHaveMovedTo(cluster.state(), cluster.node(node), new ResourceId("web"));
+        return MovesByHand.mayHaveArrived(cluster.state(), cluster.node(node), new ResourceId("web"));
     }
 
     @Test

@@ -392,6 +392,10 @@ public final class Status {
         if (changing.isPresent()) {
             return changing.get().toLowerCase(Locale.ROOT);
         }
+        if (instances.stream()
+                .anyMatch(one -> !one.active() && snapshot.status().isProbing(one.primitive()))) {
+            return "probing";
+        }
         if (active > 0 && instances.stream().allMatch(Instance::orphaned)) {
             return "running (orphaned)";
         }

@@ -27,6 +27,7 @@ import org.systole.core.state.operation.Intent;
 import org.systole.core.state.operation.Known;
 import org.systole.core.state.operation.OperationRecord;
 import org.systole.core.state.operation.ResourceRecord;
+import org.systole.core.state.operation.Restart;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 import org.systole.policy.simulate.OperationSpec;
@@ -77,7 +78,10 @@ final class AssumedAgents {
     /** The resources whose probes were outstanding before the forecast, and that are not known to run. */
     private final SortedSet<ResourceId> unprobed = new TreeSet<>();
 
-    /** Those of them that have started. */
+    /** The probed resources that were recorded as running on several nodes, as after a move by hand. */
+    private final SortedSet<ResourceId> duplicated = new TreeSet<>();
+
+    /** The unprobed resources that have started. */
     private final SortedSet<ResourceId> startedUnprobed = new TreeSet<>();
 
     AssumedAgents(ClusterState initial) {
@@ -138,11 +142,24 @@ final class AssumedAgents {
             write(node, intent.resource(), after);
         }
         int found = after == Known.STOPPED ? NOT_RUNNING : after == Known.PROMOTED ? PROMOTED : 0;
-        return new Event.Execution(false, OperationRecord.Ended.DONE, intent.isProbe() ? found : 0, "", 0);
+        return intent.isProbe()
+                ? new Event.Execution(false, OperationRecord.Ended.DONE, found, "", 0, recordedRestart(intent))
+                : new Event.Execution(false, OperationRecord.Ended.DONE, 0, "", 0);
+    }
+
+    /** A probe reports the same reloadable parameters as the operation whose record it replaces. */
+    private Restart recordedRestart(Intent probe) {
+        return Optional.ofNullable(initial.node(probe.node()).resources().get(probe.resource()))
+                .map(record -> record.history().get(probe.resource() + "_last_0"))
+                .map(OperationRecord::restart)
+                .orElse(Restart.NONE);
     }
 
     private void followProbe(Intent intent) {
         ResourceId resource = intent.resource();
+        if (intent.isProbe() && initial.facts().exclusive(resource) && ranOnSeveralNodes(resource)) {
+            duplicated.add(resource);
+        }
         if (intent.isProbe()
                 && wasUnprobed(initial.node(intent.node()), resource)
                 && !ranAtFirst(primitive(resource))) {
@@ -244,6 +261,15 @@ final class AssumedAgents {
                 .anyMatch(record -> record != null && record.mayRun());
     }
 
+    private boolean ranOnSeveralNodes(ResourceId resource) {
+        return initial.nodes().values().stream()
+                        .filter(NodeRecord::online)
+                        .map(node -> node.resources().get(resource))
+                        .filter(record -> record != null && record.runs())
+                        .count()
+                > 1;
+    }
+
     private boolean ranAtFirst(ResourceId resource) {
         return initial.nodes().values().stream().anyMatch(node -> initialRole(node, resource) == Known.STARTED);
     }
@@ -309,6 +335,9 @@ final class AssumedAgents {
                 .ifPresent(name -> unknown.add("services may move while only some nodes have withdrawn " + name));
         if (!startedUnprobed.isEmpty()) {
             unknown.add("probes are outstanding, and may find that " + startedUnprobed.first() + " already runs");
+        }
+        if (!duplicated.isEmpty()) {
+            unknown.add("the probes may find that " + duplicated.first() + " runs on only one node");
         }
         if (!raced.isEmpty()) {
             unknown.add(Forecast.NODE_CHOICE + raced.first() + " depends on which agent writes its attribute first");

@@ -13,7 +13,7 @@ import org.systole.core.controller.event.Knowledge;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.state.Capabilities;
-import org.systole.core.state.machine.EndedHolds;
+import org.systole.core.state.machine.MovesByHand;
 import org.systole.core.state.operation.IntentId;
 
 /**
@@ -103,7 +103,7 @@ public final class InconclusiveProbes {
     }
 
     private String alternative(ResourceId resource) {
-        return EndedHolds.mayHaveMovedTo(known.state, known.me(), resource)
+        return MovesByHand.mayHaveArrived(known.state, known.me(), resource)
                 ? "If it is stopped there, end any hold on it and run: systole resource refresh " + resource + " node="
                         + known.self()
                 : "Otherwise run: systole fence " + known.self();

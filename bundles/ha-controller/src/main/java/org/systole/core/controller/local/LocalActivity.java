@@ -23,7 +23,7 @@ import org.systole.core.state.Life;
 import org.systole.core.state.NodeAttributes;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.machine.ActiveResource;
-import org.systole.core.state.machine.EndedHolds;
+import org.systole.core.state.machine.MovesByHand;
 import org.systole.core.state.operation.Intent;
 import org.systole.core.state.operation.IntentId;
 import org.systole.core.state.operation.Known;
@@ -35,6 +35,7 @@ import org.systole.core.state.operation.ResourceRecord;
  * operation on this node removes it, so it outlives both the process and the Raft log. See docs/internals/workers.md.
  */
 public final class LocalActivity {
+    private static final int NOT_INSTALLED = 5;
     private static final int NOT_RUNNING = 7;
     private static final Duration DEFAULT_STOP_TIMEOUT = Duration.ofSeconds(20);
     /** Resources that were found running count as started before all others, in the order of their group. */
@@ -76,9 +77,9 @@ public final class LocalActivity {
     /** Whether the resource was started, found, or perhaps delivered or moved here, and not seen stopped since. */
     boolean mayBeActive(ResourceId resource) {
         ResourceRecord record = known.me().resources().get(resource);
-        return active.containsKey(resource)
+        return (active.containsKey(resource) && !MovesByHand.hasLeft(known.state, known.me(), resource))
                 || (record != null && record.known().brought())
-                || EndedHolds.mayHaveMovedTo(known.state, known.me(), resource);
+                || MovesByHand.mayHaveArrived(known.state, known.me(), resource);
     }
 
     /** The operation in progress with this ID; empty for one of a fence device. */
@@ -120,11 +121,18 @@ public final class LocalActivity {
                 operation == null ? null : active.get(operation.intent().resource());
         if (record != null
                 && record.definition().equals(operation.definition())
-                && provesInactive(operation, event.execution())) {
+                && (provesInactive(operation, event.execution()) || confirmsMove(operation, event.execution()))) {
             active.remove(record.id());
             changed.add(record.id());
             known.effect(new Effect.RecordActivity(record.id(), Optional.empty()));
         }
+    }
+
+    private boolean confirmsMove(Running operation, Event.Execution result) {
+        return operation.intent().isProbe()
+                && (result.notRun() || result.rc() == NOT_INSTALLED)
+                && MovesByHand.hasLeft(
+                        known.state, known.me(), operation.intent().resource());
     }
 
     private static boolean provesInactive(Running operation, Event.Execution result) {

@@ -2,6 +2,7 @@ package org.systole.core.state.machine;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import org.systole.api.model.NodeId;
@@ -539,8 +540,12 @@ public class Applier implements Entry.Visitor<Applier.Applied> {
                     && LiveMigration.awaitsPeer(state, n, entry.resource())) {
                 cleaned = cleaned.with(entry.resource(), n.resources().get(entry.resource()));
             }
-            Optional<ResourceRecord> held = EndedHolds.forgotten(state, n, entry.resource());
-            if (held.isPresent() && !cleaned.resources().containsKey(entry.resource())) {
+            Optional<ResourceRecord> held = MovesByHand.forgotten(state, n, entry.resource());
+            if (held.isPresent()
+                    && n.online()
+                    && !Objects.equals(
+                            cleaned.resources().get(entry.resource()),
+                            n.resources().get(entry.resource()))) {
                 cleaned = cleaned.with(entry.resource(), held.get());
             }
             return entry.retry() ? cleaned.withFailures(n.failures()) : cleaned;

@@ -1,13 +1,9 @@
 package org.systole.core.state.machine;
 
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.resource.Primitive;
 import org.systole.cib.view.resource.Resource;
-import org.systole.cib.view.resource.TargetRole;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeAttributes;
@@ -21,7 +17,7 @@ import org.systole.core.state.operation.ResourceRecord;
  * its records are discarded, so it is probed on all nodes before anything starts or stops it. Failures that a probe
  * cannot replace stay. A probe in progress may have looked too early, so it is repeated.
  */
-public final class EndedHolds {
+final class EndedHolds {
     private static final String MAINTENANCE = "maintenance";
 
     private final ClusterState state;
@@ -74,7 +70,7 @@ public final class EndedHolds {
                     next = next.with(resource, record.withOutdatedProbe());
                 } else if (History.saysOnlyStopped(node, resource)) {
                     next = unprobed(state, next, resource);
-                } else if (earlier.holds(resource, node) && isReplaceableByProbe(node, resource)) {
+                } else if (earlier.holds(resource, node) && isReplaceableByProbe(state, node, resource)) {
                     next = next.with(resource, record.doubted().withLast(record.last()));
                 }
             }
@@ -89,7 +85,7 @@ public final class EndedHolds {
      */
     static NodeRecord unprobed(ClusterState state, NodeRecord node, ResourceId resource) {
         ResourceRecord record = node.resources().get(resource);
-        boolean possibleTarget = isPossibleTarget(state, resource, record);
+        boolean possibleTarget = MovesByHand.isPossibleTarget(state, resource, record);
         IntentId mark = possibleTarget ? record.last() : IntentId.NONE;
         if (LastingFailures.exist(state, node, resource)) {
             return node.with(resource, record.withKnown(Known.UNKNOWN).withLast(mark));
@@ -102,48 +98,16 @@ public final class EndedHolds {
                 : node.without(resource);
     }
 
-    /**
-     * Whether the resource may run on a node whose agent cannot tell: that agent could tell before the hold, and no
-     * other node has found the resource since, or monitors it.
-     */
-    public static boolean mayHaveMovedTo(ClusterState state, NodeRecord node, ResourceId resource) {
-        ResourceRecord record = node.resources().get(resource);
-        return state.level() >= LogLevel.PROBES_AFTER_HOLDS
-                && record != null
-                && record.isPossibleTargetOfMove()
-                && (records(state, resource).noneMatch(ResourceRecord::runs)
-                        || new EndedHolds(state).isUnmonitored(resource));
+    static boolean isHeld(ClusterState state, ResourceId resource) {
+        return new EndedHolds(state).holds(resource);
     }
 
-    /** The record that remains if a refresh or a restart forgets a stopped resource during its hold. */
-    static Optional<ResourceRecord> forgotten(ClusterState state, NodeRecord node, ResourceId resource) {
-        return Optional.ofNullable(node.resources().get(resource))
-                .filter(record -> state.level() >= LogLevel.PROBES_AFTER_HOLDS
-                        && (History.saysOnlyStopped(node, resource)
-                                || (record.isPossibleTargetOfMove()
-                                        && record.pending().isEmpty()))
-                        && new EndedHolds(state).holds(resource)
-                        && (record.isPossibleTargetOfMove() || isPossibleTarget(state, resource, record)))
-                .map(record -> ResourceRecord.unheard(record.agent()).withLast(record.last()));
-    }
-
-    private static boolean isPossibleTarget(ClusterState state, ResourceId resource, ResourceRecord stopped) {
-        return !stopped.saidNotInstalled()
-                && state.facts()
-                        .primitive(resource)
-                        .filter(primitive -> primitive.targetRole() != TargetRole.STOPPED)
-                        .isPresent();
-    }
-
-    private static Stream<ResourceRecord> records(ClusterState state, ResourceId resource) {
-        return state.nodes().values().stream()
-                .filter(NodeRecord::online)
-                .map(node -> node.resources().get(resource))
-                .filter(Objects::nonNull);
+    static boolean isUnmonitored(ClusterState state, ResourceId resource) {
+        return new EndedHolds(state).isUnmonitored(resource);
     }
 
     /** A resource that runs, or that a monitor has found stopped, has left nothing that a probe could miss. */
-    private boolean isReplaceableByProbe(NodeRecord node, ResourceId resource) {
+    static boolean isReplaceableByProbe(ClusterState state, NodeRecord node, ResourceId resource) {
         ResourceRecord record = node.resources().get(resource);
         return record.pending().isEmpty()
                 && !record.isFenceDevice()

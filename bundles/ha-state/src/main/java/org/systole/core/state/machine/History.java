@@ -88,7 +88,7 @@ public class History {
             refuse(result, "intent " + result.intent() + " is not pending");
         } else if (record.pending().get().intent().notice().isPresent()) {
             settleNotice(result, record, record.pending().get().intent());
-        } else if (result.notRun() && EndedHolds.mayHaveMovedTo(state, node, result.resource())) {
+        } else if (result.notRun() && MovesByHand.mayHaveArrived(state, node, result.resource())) {
             put(result.resource(), record.withoutPending());
         } else if (isExcusedProbe(result, record)) {
             put(result.resource(), record.withoutPending().withKnown(Known.STOPPED));
@@ -135,9 +135,10 @@ public class History {
     private void settleNotRun(Entry.Result result, ResourceRecord record) {
         Intent intent = record.pending().orElseThrow().intent();
         boolean unheard = intent.isProbe() && record.awaitsFirstProbe() && !record.awaitsProbeDespiteHistory();
+        boolean left = intent.isProbe() && MovesByHand.hasLeft(state, node, result.resource());
         if (unheard && offers(node.agents(), record)) {
             node = node.without(result.resource());
-        } else if (unheard) {
+        } else if (unheard || (left && !offers(node.agents(), record))) {
             newResources = newResources.withProbe(result.resource(), node.node(), Optional.empty());
             OperationRecord line = line(result, intent, Ended.NOT_INSTALLED, RC_NOT_INSTALLED);
             put(result.resource(), record.settled(Known.STOPPED, result.intent(), lastId(result), line, false));
