@@ -52,15 +52,34 @@ class EndOfHoldTest {
     }
 
     @Test
-    void aProgramMayBeMissingWhereItsDiskIsStopped() {
+    void aRefreshOfTheNodeEndsTheWaitForItsMissingProgram() {
         List<String> trace = afterHold(
                 "idle: crash node1 app 1",
-                "idle: crash node1 disk 1",
-                "idle: remove-program node2 app",
                 "idle: remove-program node3 app",
-                END);
+                END,
+                "idle: root@node2$ systole resource refresh app node=node3");
 
-        assertThat(trace).anyMatch(line -> line.endsWith("node1 started app"));
+        assertThat(trace)
+                .filteredOn(line -> line.contains("==== idle") || line.endsWith("started app"))
+                .last()
+                .asString()
+                .endsWith("node1 started app");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"idle: wait 1", "idle: fail node2 app probe 1", "idle: remove-program node2 app"})
+    void aMovedServiceIsStoppedWhenItIsDeleted(String onAnotherNode) {
+        List<String> trace = afterHold(
+                "idle: move-by-hand node3 app",
+                onAnotherNode,
+                "idle: root@node2$ systole resource delete app --force",
+                END,
+                "idle: root@node2$ systole status");
+
+        assertThat(trace)
+                .anyMatch(line -> line.endsWith("node3 stopped app"))
+                .anyMatch(line -> line.endsWith("exit 0 of systole status"))
+                .noneMatch(line -> line.endsWith("node2 called app stop"));
     }
 
     @Test

@@ -37,7 +37,9 @@ final class EndedHolds {
         }
         EndedHolds earlier = new EndedHolds(before);
         EndedHolds now = new EndedHolds(after);
-        return earlier.holdsAny() ? after.mapNodes(node -> now.released(node, earlier)) : after;
+        return earlier.holdsAny()
+                ? after.mapNodes(node -> MovesByHand.afterDeletions(before, after, now.released(node, earlier)))
+                : after;
     }
 
     /** A node also stops holding a resource when it is fenced or rebooted, or a probe finds that resource stopped. */

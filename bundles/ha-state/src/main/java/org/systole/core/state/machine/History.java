@@ -161,7 +161,8 @@ public class History {
     private void settleIntent(Entry.Result result, ResourceRecord record, Intent intent) {
         OperationRecord line = StrayDelivery.judged(record, line(result, intent, ended(result), result.rc()));
         boolean failed = isFailure(line);
-        if (failed && intent.isProbe() && record.awaitsOptionalProbe() && !newResources.contains(result.resource())) {
+        boolean optional = record.awaitsOptionalProbe() || record.awaitsProbeAfterDeletion();
+        if (failed && intent.isProbe() && optional && !newResources.contains(result.resource())) {
             recordAsStopped(result, record, intent);
             return;
         }

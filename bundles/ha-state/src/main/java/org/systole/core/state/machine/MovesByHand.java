@@ -1,20 +1,19 @@
 package org.systole.core.state.machine;
 
 import java.util.Optional;
-import java.util.stream.Stream;
+import org.systole.api.agent.AgentTemplate;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.Element;
-import org.systole.cib.view.resource.Primitive;
-import org.systole.cib.view.resource.Resource;
+import org.systole.cib.view.resource.Definition;
 import org.systole.cib.view.resource.TargetRole;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.operation.ResourceRecord;
 
 /**
- * What "not installed", or a missing agent, means after a hold, during which an operator may have moved the resource.
- * That depends on whether it is found elsewhere. {@link EndedHolds} marks the records that these rules apply to.
+ * The rules for a resource that an operator may have moved during a hold. What "not installed" or a missing agent
+ * means then depends on whether it is found elsewhere. {@link EndedHolds} marks the records that they apply to.
  */
 public final class MovesByHand {
     private MovesByHand() {}
@@ -24,8 +23,7 @@ public final class MovesByHand {
         return record(state, node, resource)
                         .filter(ResourceRecord::isPossibleTargetOfMove)
                         .isPresent()
-                && (!runsAnywhere(state, resource) || EndedHolds.isUnmonitored(state, resource))
-                && prerequisites(state, resource).noneMatch(node::certainlyInactive);
+                && (!runsAnywhere(state, resource) || EndedHolds.isUnmonitored(state, resource));
     }
 
     /** Whether that answer counts as stopped on the node where the resource ran before the hold. */
@@ -62,6 +60,33 @@ public final class MovesByHand {
                 : Optional.empty();
     }
 
+    /**
+     * The node after a change that has deleted held resources. Each is probed once more where it was stopped, so that
+     * it is stopped wherever it is. A probe that would lack its secret or its agent is omitted.
+     */
+    static NodeRecord afterDeletions(ClusterState before, ClusterState after, NodeRecord node) {
+        NodeRecord earlier = before.node(node.node());
+        NodeRecord next = node;
+        for (var entry : earlier.resources().entrySet()) {
+            ResourceId id = entry.getKey();
+            if (node.online()
+                    && after.facts().of(id).isEmpty()
+                    && History.saysOnlyStopped(earlier, id)
+                    && !entry.getValue().saidNotInstalled()
+                    && EndedHolds.isHeld(before, id)) {
+                Optional<Definition> definition = before.facts()
+                        .definition(id)
+                        .filter(old -> AgentTemplate.covers(node.agents(), old.agent())
+                                && !old.parameters().containsValue(KeptSecrets.REFERENCE));
+                if (definition.isPresent()) {
+                    next = next.with(
+                            id, ResourceRecord.unheard(definition.get().agent()).startedWith(definition.get()));
+                }
+            }
+        }
+        return next;
+    }
+
     /** An enabled resource can be started by hand on any node that has its software. */
     static boolean isPossibleTarget(ClusterState state, ResourceId resource, ResourceRecord stopped) {
         return !stopped.saidNotInstalled()
@@ -81,23 +106,5 @@ public final class MovesByHand {
                 .filter(NodeRecord::online)
                 .map(node -> node.resources().get(resource))
                 .anyMatch(record -> record != null && record.runs());
-    }
-
-    /** The primitives that must run on the same node. One of them may provide the software, as a mount does. */
-    private static Stream<ResourceId> prerequisites(ClusterState state, ResourceId resource) {
-        Optional<Element> group = state.facts().group(resource.value());
-        Stream<ResourceId> earlierMembers = group.stream()
-                .flatMap(members -> members.children("primitive"))
-                .map(member -> new ResourceId(member.id()))
-                .takeWhile(member -> !member.equals(resource));
-        String top = group.map(Element::id).orElse(resource.value());
-        Stream<ResourceId> primaries = state.view().colocations().stream()
-                .filter(colocation -> colocation.mandatory()
-                        && (colocation.dependent().equals(resource)
-                                || colocation.dependent().value().equals(top)))
-                .flatMap(colocation -> state.view().resource(colocation.primary()).stream())
-                .flatMap(Resource::primitives)
-                .map(Primitive::id);
-        return Stream.concat(earlierMembers, primaries);
     }
 }

@@ -132,6 +132,11 @@ public record ResourceRecord(
         return awaitsFirstProbe() && isMarked();
     }
 
+    /** Whether it was stopped here and deleted during a hold. It counts as stopped unless a probe finds it running. */
+    public boolean awaitsProbeAfterDeletion() {
+        return known == Known.UNHEARD && definition.isPresent();
+    }
+
     /** Whether no more is known of it than without a record, apart from {@link #isPossibleTargetOfMove}. */
     public boolean isOnlyMarked() {
         return known == Known.UNHEARD && isMarked();
