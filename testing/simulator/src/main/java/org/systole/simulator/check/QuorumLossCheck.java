@@ -56,6 +56,7 @@ public final class QuorumLossCheck implements Check {
     private Optional<Violation> noTakeover() {
         if (healthyPairSince.isEmpty()
                 || !facts.members().isEmpty()
+                || cluster.voters().size() > 2
                 || cluster.nodes().stream().anyMatch(cluster::isWitness)
                 || cluster.devices.hasFailedSince(healthyPairSince.getAsLong())
                 || !cluster.nodes().stream().allMatch(cluster.devices::canCutPower)
