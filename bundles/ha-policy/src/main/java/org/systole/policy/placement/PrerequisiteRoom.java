@@ -87,7 +87,7 @@ final class PrerequisiteRoom {
         }
         return units.stream()
                 .sorted(Comparator.comparing((RuntimeResource unit) -> turns.get(unit.id()))
-                        .thenComparing(unit -> prerequisites.of(unit.id()).size()))
+                        .thenComparingInt(unit -> prerequisites.of(unit.id()).size()))
                 .toList();
     }
 }
