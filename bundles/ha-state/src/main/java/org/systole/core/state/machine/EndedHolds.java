@@ -108,12 +108,18 @@ final class EndedHolds {
         return new EndedHolds(state).isUnmonitored(resource);
     }
 
-    /** A resource that runs, or that a monitor has found stopped, has left nothing that a probe could miss. */
+    /**
+     * A resource that runs, or that a monitor has found stopped, has left nothing that a probe could miss. A promotable
+     * one keeps its record, because a plan that does not know the roles may begin to swap them.
+     */
     static boolean isReplaceableByProbe(ClusterState state, NodeRecord node, ResourceId resource) {
         ResourceRecord record = node.resources().get(resource);
         return record.pending().isEmpty()
                 && !record.isFenceDevice()
-                && state.facts().of(resource).isPresent()
+                && state.facts()
+                        .primitive(resource)
+                        .filter(primitive -> !primitive.promotable())
+                        .isPresent()
                 && (record.runs() || (record.monitorFoundStopped() && !LastingFailures.exist(state, node, resource)));
     }
 
