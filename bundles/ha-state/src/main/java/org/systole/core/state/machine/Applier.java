@@ -540,7 +540,8 @@ public class Applier implements Entry.Visitor<Applier.Applied> {
                     && LiveMigration.awaitsPeer(state, n, entry.resource())) {
                 cleaned = cleaned.with(entry.resource(), n.resources().get(entry.resource()));
             }
-            Optional<ResourceRecord> held = MovesByHand.forgotten(state, n, entry.resource());
+            Optional<ResourceRecord> held = MovesByHand.forgotten(
+                    state, n, entry.resource(), entry.node().isPresent());
             if (held.isPresent()
                     && n.online()
                     && !Objects.equals(

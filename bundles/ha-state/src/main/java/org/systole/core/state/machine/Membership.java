@@ -88,7 +88,7 @@ public class Membership {
             if (state.level() >= LogLevel.LASTING_FAILURES && LastingFailures.exist(state, before, id)) {
                 unknown.put(id, LastingFailures.kept(record));
             } else {
-                MovesByHand.forgotten(state, before, id)
+                MovesByHand.forgotten(state, before, id, false)
                         .or(() -> Optional.of(record.doubted()).filter(_ -> !record.certainlyInactive()))
                         .ifPresent(kept -> unknown.put(id, kept));
             }

@@ -43,8 +43,12 @@ public final class MovesByHand {
                 || hasLeft(state, node, resource);
     }
 
-    /** The marked record that remains when a refresh or a restart of Systole forgets the resource, if any. */
-    static Optional<ResourceRecord> forgotten(ClusterState state, NodeRecord node, ResourceId resource) {
+    /**
+     * The marked record that remains when a refresh or a restart of Systole forgets the resource, if any.
+     *
+     * @param named whether an operator has named the node, which after the hold states that it is stopped there
+     */
+    static Optional<ResourceRecord> forgotten(ClusterState state, NodeRecord node, ResourceId resource, boolean named) {
         ResourceRecord record = record(state, node, resource).orElse(null);
         if (record == null) {
             return Optional.empty();
@@ -55,7 +59,7 @@ public final class MovesByHand {
         }
         boolean target = (record.isPossibleTargetOfMove() && !record.isStarting())
                 || (History.saysOnlyStopped(node, resource) && isPossibleTarget(state, resource, record));
-        return target && EndedHolds.isHeld(state, resource)
+        return target && (EndedHolds.isHeld(state, resource) || (record.isPossibleTargetOfMove() && !named))
                 ? Optional.of(ResourceRecord.unheard(record.agent()).withLast(record.last()))
                 : Optional.empty();
     }
